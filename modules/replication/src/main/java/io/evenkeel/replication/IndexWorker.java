@@ -304,8 +304,7 @@ final class IndexWorker {
      */
     boolean isSettled(Step step, IndexStatus status) {
         return switch (status.state()) {
-            case SYNCING, FOLLOWING ->
-                status.hasCaughtUpWith(aliasesSince) && !(wasResyncDue && needsResync(step));
+            case SYNCING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince) && !(wasResyncDue && needsResync(step));
             case INCOMPLETE -> status.hasCaughtUpWith(aliasesSince) && !wasRunning && !mayResync;
             case DELETED -> step instanceof Step.AwaitSuccessor;
             case WAITING -> givesUp.hasPassed() || hasEffect(findFailure(step), Effect.WAIT);

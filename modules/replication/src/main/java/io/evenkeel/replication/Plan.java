@@ -5,7 +5,9 @@ import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.CopyCloser;
 import io.evenkeel.replication.definition.CopyCreator;
+import io.evenkeel.replication.definition.RefusalCheck;
 import io.evenkeel.replication.definition.TemplateCopy;
+import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
@@ -26,9 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param definitions the templates and pipelines that would be copied
  * @param deletions the templates that would be deleted, because the source has deleted them
  * @param problems the definitions that could not be copied or deleted
+ * @param warnings the {@linkplain Caveat caveats} of the copies that would continue
  */
 public record Plan(List<Entry> indices, List<String> excluded, List<String> definitions, List<String> deletions,
-        List<String> problems) {
+        List<String> problems, List<String> warnings) {
 
     /** What replication would do with an index. The names are printed by {@code --output json}. */
     public enum Action {
@@ -48,6 +51,7 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
     static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayResync) throws ClusterException {
         var entries = new TreeMap<String, Entry>();
         var copied = new ArrayList<String>();
+        var warnings = new ArrayList<String>();
         var stats = clusters.source()
                 .readStats(rules.source()
                         .indices()
@@ -70,7 +74,15 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             Action action;
             Failure failure = null;
             try {
+                var caveats = step instanceof Step.Follow(var original, var copy)
+                        ? new RefusalCheck(clusters).predictExistingCopy(original, copy)
+                        : List.<Caveat>of();
                 action = check(clusters, rules, step);
+                if (mayResync.test(name) && caveats.stream().anyMatch(Caveat::needsResync)) {
+                    action = Action.RESYNC;
+                } else {
+                    caveats.forEach(caveat -> warnings.add(caveat.describe(name)));
+                }
             } catch (ClusterException failed) {
                 failure = Failure.of(failed);
                 action = switch (failure.effect()) {
@@ -78,6 +90,13 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                     case REFUSE -> Action.REFUSE;
                     case STOP -> source != null && mayResync.test(name) ? Action.RESYNC : Action.STOP;
                 };
+            }
+            if (action == Action.RESYNC && source != null) {
+                var refusal = new RefusalCheck(clusters).findForNewCopy(source);
+                if (refusal.isPresent()) {
+                    action = Action.REFUSE;
+                    failure = refusal.get().failure();
+                }
             }
             entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents,
                     action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure));
@@ -90,7 +109,7 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
         excluded.removeAll(rules.names());
         return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), templates.copied(), templates.deleted(),
-                templates.problems());
+                templates.problems(), warnings);
     }
 
     private static Action check(Clusters clusters, IndexRules rules, Step step) throws ClusterException {

@@ -10,6 +10,7 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.LagTracker;
 import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.RefusalRules;
 import io.evenkeel.replication.rules.Step;
 import io.evenkeel.replication.shard.ShardCopy;
 import java.time.Duration;
@@ -108,6 +109,13 @@ final class ShardWorker {
             stats = null;
             if (++pollsUnavailable >= POLLS_BEFORE_REPORT) {
                 unavailable = (source == null ? clusters.source() : clusters.target()).describeUnavailable(number);
+            }
+            return;
+        }
+        if (source.lacksSeqNos()) {
+            stats = null;
+            if (++pollsUnavailable >= POLLS_BEFORE_REPORT) {
+                unavailable = RefusalRules.NO_SEQ_NOS.failure();
             }
             return;
         }

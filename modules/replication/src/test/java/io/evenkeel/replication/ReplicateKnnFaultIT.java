@@ -60,6 +60,18 @@ final class ReplicateKnnFaultIT extends ShopFixture {
         assertThat(replication.compareDocuments()).isNotEmpty().noneMatch(IndexResult::foundEqual);
     }
 
+    @Test
+    void aCopyStoresItsVectorsIfItsSourceDoes() {
+        shop.call(PRIMARY, "PUT", "/@-stored", """
+                {'settings': {'knn': true, 'knn.derived_source.enabled': false}, 'mappings': {'properties':
+                  {'v': {'type': 'knn_vector', 'dimension': 2, 'method': {'name': 'hnsw', 'engine': 'lucene'}}}}}""");
+        shop.call(PRIMARY, "PUT", "/@-stored/_doc/1", "{'v': [3, 0.123456789012]}");
+
+        assertThat(replication.catchUp().warnings()).isEmpty();
+
+        shop.assertEqual("@-stored");
+    }
+
     /** Writes documents whose vectors have the seed {@code id + shift}. */
     private void write(ClusterId cluster, IntStream ids, int shift) {
         shop.bulk(cluster, "@",

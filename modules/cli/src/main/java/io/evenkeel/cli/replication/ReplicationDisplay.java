@@ -265,7 +265,7 @@ final class ReplicationDisplay {
         print(plan, plan.indices().isEmpty() ? null : table,
                 Stream.of(describeExcluded(plan), plan.definitions().stream().map(path -> "It would copy " + path),
                         plan.deletions().stream().map(path -> "It would delete " + path), problems.stream(),
-                        Stream.of("Nothing was changed.")).flatMap(lines -> lines));
+                        plan.warnings().stream(), Stream.of("Nothing was changed.")).flatMap(lines -> lines));
         if (plan.indices().stream().anyMatch(entry -> entry.action() == Plan.Action.WAIT)) {
             return UNREACHABLE;
         }

@@ -37,7 +37,8 @@ public final class Canonical {
         IndexSettings.DEFAULTS.forEach(kept::put);
         IndexSettings.flatten(settings).forEach((name, value) -> {
             var single = value.size() == 1 ? value.path(0) : value;
-            if (IndexSettings.DEFAULTS.containsKey(name) || IndexSettings.kindOf(name) == IndexSettings.Kind.UNKNOWN) {
+            if (IndexSettings.DEFAULTS.containsKey(name) || IndexSettings.FLAGS.contains(name)
+                    || IndexSettings.kindOf(name) == IndexSettings.Kind.UNKNOWN) {
                 kept.set(name, single.isArray() ? single : kept.textNode(single.asText()));
             }
         });

@@ -50,20 +50,24 @@ public final class IndexSettings {
     /** The compared groups of settings, which have no defaults. */
     static final List<String> SECTIONS = List.of("analysis", "similarity", "sort");
 
+    /** The settings that are compared only if an index has them. */
+    static final List<String> FLAGS = List.of("sparse");
+
     /**
      * The settings that are copied but not compared. In this set and the following ones, a name such as {@code mapping}
      * also covers all settings below it.
      */
     private static final Set<String> COPIED = names("""
             number_of_shards routing_partition_size codec refresh_interval
-            analyze dense_vector highlight mapping percolator query query_string slice
+            analyze composite_index dense_vector highlight mapping percolator query query_string slice
             knn.advanced knn.algo_param knn.disk
             max_adjacency_matrix_filters max_ngram_diff max_refresh_listeners max_shingle_diff max_slices_per_pit
             max_slices_per_scroll""");
 
     /**
      * The settings that are neither copied nor compared. They are listed in this order: placement, blocks, identity,
-     * lifecycle and logs, storage, tuning, and other replication.
+     * lifecycle and logs, storage, tuning, and other replication. An entry here overrides a wider one in
+     * {@link #COPIED}.
      */
     private static final Set<String> LOCAL = names("""
             allocation auto_expand_replicas auto_expand_search_replicas data_path number_of_replicas
@@ -78,9 +82,9 @@ public final class IndexSettings {
             look_back_time opendistro.index_state_management plugins.index_state_management rollup routing_path
             time_series
 
-            composite_index composite_store compound_format context_aware derived_source disable_sequence_numbers
-            knn.derived_source recovery remote_store searchable_snapshot seq_no soft_deletes source_only store
-            synthetic_id.bloom_filter translog use_compound_file use_legacy_postings_format
+            composite_store compound_format context_aware derived_source disable_sequence_numbers knn.derived_source
+            mapping.pattern_text.disable_templating recovery remote_store searchable_snapshot seq_no soft_deletes
+            source_only store synthetic_id.bloom_filter translog use_compound_file use_legacy_postings_format
             use_time_series_doc_values_format use_time_series_doc_values_format_large_binary_block_size
             use_time_series_doc_values_format_large_block_size
 
@@ -106,13 +110,13 @@ public final class IndexSettings {
     }
 
     public static Kind kindOf(String setting) {
-        if (DEFAULTS.containsKey(setting) || isIn(SECTIONS, setting)) {
+        if (DEFAULTS.containsKey(setting) || isIn(SECTIONS, setting) || FLAGS.contains(setting)) {
             return Kind.COMPARED;
         }
-        if (isIn(COPIED, setting)) {
-            return Kind.COPIED;
+        if (isIn(LOCAL, setting)) {
+            return Kind.LOCAL;
         }
-        return isIn(LOCAL, setting) ? Kind.LOCAL : Kind.UNKNOWN;
+        return isIn(COPIED, setting) ? Kind.COPIED : Kind.UNKNOWN;
     }
 
     public static boolean isCopied(String setting) {
@@ -175,10 +179,14 @@ public final class IndexSettings {
     }
 
     private static void set(ObjectNode settings, String name, @Nullable JsonNode value) {
-        String[] parts = name.split("\\.", 2);
-        if (parts.length == 2 && settings.get(parts[0]) instanceof ObjectNode below) {
-            set(below, parts[1], value);
-        } else if (value == null) {
+        // A key can itself have dots, as in {"knn": "true", "knn.algo_param": {"ef_search": "100"}}.
+        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+            if (settings.get(name.substring(0, dot)) instanceof ObjectNode below) {
+                set(below, name.substring(dot + 1), value);
+                return;
+            }
+        }
+        if (value == null) {
             settings.remove(name);
         } else {
             settings.set(name, value);

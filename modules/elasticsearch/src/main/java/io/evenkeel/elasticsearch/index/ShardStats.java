@@ -8,4 +8,13 @@ package io.evenkeel.elasticsearch.index;
  * @param checkpoint the global checkpoint. No replica promotion can roll back a write up to this sequence number
  * @param documents the number of documents as of the last refresh, including nested ones
  */
-public record ShardStats(String node, String history, long maxSeqNo, long checkpoint, long documents) {}
+public record ShardStats(String node, String history, long maxSeqNo, long checkpoint, long documents) {
+
+    /**
+     * Returns whether the shard has documents, but has never used a sequence number. That can also show for a moment at
+     * its first write, because the engine reads the sequence numbers before it counts.
+     */
+    public boolean lacksSeqNos() {
+        return documents > 0 && maxSeqNo < 0;
+    }
+}

@@ -1,12 +1,16 @@
 package io.evenkeel.replication.cluster;
 
+import com.fasterxml.jackson.databind.node.TextNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.EffectiveSettings;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.RefusalRules;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -17,20 +21,33 @@ import org.jspecify.annotations.Nullable;
 public record Clusters(ReplicatedCluster source, ReplicatedCluster target, StateStore store, ConcurrencyLimits limits,
         InstantSource clock) {
 
+    private static final String REFRESH = "refresh_interval";
+
     /** @param parallel see {@link ConcurrencyLimits} */
     public Clusters(ReplicatedCluster source, ReplicatedCluster target, int parallel, InstantSource clock) {
         this(source, target, new StateStore(target.client()), new ConcurrencyLimits(parallel), clock);
     }
 
     /**
-     * Returns the definition that the copy of an index must have, taking the {@link PerClusterSettings} of both
-     * clusters into account.
+     * Returns the definition that the copy of an index must have: the {@linkplain EffectiveSettings effective settings}
+     * of its source, apart from the {@link PerClusterSettings} of both clusters.
      *
      * @param copy the current definition of the copy; null if it does not exist yet
      */
-    public Definition forCopy(String index, Definition original, @Nullable Definition copy) {
-        return original.forCopy(source.ownSettings().find(List.of(index)), target.ownSettings().find(List.of(index)),
-                copy);
+    public Definition forCopy(String index, Definition original, @Nullable Definition copy) throws ClusterException {
+        var ofSource = source.ownSettings().find(List.of(index));
+        var wanted = original.forCopy(ofSource, target.ownSettings().find(List.of(index)), copy);
+        var version = copy == null ? target.readNewIndexVersion() : copy.createdBy();
+        if (wanted.value(REFRESH) == null && !ofSource.containsKey(REFRESH)) {
+            var interval =
+                    source.readRefreshDefaults(original.createdBy()).findForCopyIn(target.readRefreshDefaults(version));
+            if (interval.isPresent()) {
+                wanted = wanted.withCopied(Map.of(REFRESH, TextNode.valueOf(interval.get())));
+            }
+        }
+        return copy == null
+                ? EffectiveSettings.forNewCopy(wanted, version)
+                : EffectiveSettings.forExistingCopy(wanted, copy);
     }
 
     /**
@@ -45,6 +62,9 @@ public record Clusters(ReplicatedCluster source, ReplicatedCluster target, State
         var inSource = source.readStats(original);
         var inTarget = target.readStats(copy);
         for (int shard = 0; shard < copy.shards(); shard++) {
+            if (inSource.get(shard).lacksSeqNos()) {
+                return Optional.of(RefusalRules.NO_SEQ_NOS.cause());
+            }
             var position = positions.get(shard);
             // Closing an index increases its primary term, and replication cannot verify the new term until the index
             // is reopened.

@@ -15,9 +15,12 @@ import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexVersion;
+import io.evenkeel.replication.rules.RefreshDefaults;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -264,29 +267,56 @@ public final class ReplicatedCluster {
      * replicas use.
      */
     public double readShardsUsed() throws ClusterException {
-        var settings =
-                client.get("/_cluster/settings?include_defaults=true&filter_path=error,*.cluster.max_shards_per_node")
-                        .orThrow();
-        long perNode = findShardsPerNode(settings);
+        long perNode = findSetting(readSettings("cluster.max_shards_per_node"), "/cluster/max_shards_per_node")
+                .asLong(DEFAULT_SHARDS_PER_NODE);
         long nodes = client.get("/_cluster/health").orThrow().path("number_of_data_nodes").asLong();
         return (double) state.countOpenShards() / Math.max(1, perNode * nodes);
     }
 
-    private static long findShardsPerNode(JsonNode settings) {
-        for (String level : List.of("transient", "persistent", "defaults")) {
-            long limit = settings.path(level).at("/cluster/max_shards_per_node").asLong();
-            if (limit > 0) {
-                return limit;
+    /** @param version tells the engine of this cluster, so that Elasticsearch is not asked */
+    RefreshDefaults readRefreshDefaults(IndexVersion version) throws ClusterException {
+        var builtIn = RefreshDefaults.BUILT_IN;
+        if (!version.isOpenSearch()) {
+            return builtIn;
+        }
+        var settings = readSettings("cluster.*.index.refresh_interval");
+        return new RefreshDefaults(
+                findSetting(settings, "/cluster/default/index/refresh_interval").asText(builtIn.interval()),
+                findSetting(settings, "/cluster/minimum/index/refresh_interval").asText(builtIn.minimum()));
+    }
+
+    private JsonNode readSettings(String pattern) throws ClusterException {
+        return client.get("/_cluster/settings?include_defaults=true&filter_path=error,*." + pattern).orThrow();
+    }
+
+    /** Returns the value of a cluster setting that is in effect, or a missing node. */
+    private static JsonNode findSetting(JsonNode settings, String pointer) {
+        for (String level : List.of("transient", "persistent")) {
+            var value = settings.path(level).at(pointer);
+            if (!value.isMissingNode()) {
+                return value;
             }
         }
-        return DEFAULT_SHARDS_PER_NODE;
+        return settings.path("defaults").at(pointer);
+    }
+
+    /** Returns the version that a new index gets. During a rolling upgrade, that is the one of the oldest node. */
+    public IndexVersion readNewIndexVersion() throws ClusterException {
+        var oldest = client.get("/_nodes/_all/_none?timeout=5s&filter_path=error,nodes.*.version,nodes.*.index_version")
+                .orThrow()
+                .path("nodes")
+                .valueStream()
+                .map(IndexVersion::ofNode)
+                .min(Comparator.comparingInt(IndexVersion::id));
+        return oldest.orElseThrow(
+                () -> FailureCode.TRANSIENT.exception("no node of " + client.name() + " has told its version"));
     }
 
     public IndexClient index(String name) {
         return new IndexClient(client, name, false);
     }
 
-    /** Refreshes an index, and counts the documents that the user is allowed to see. */
+    /** Refreshes an index, and counts the documents in its primary shards that the user is allowed to see. */
     public long count(String index) throws ClusterException {
         refresh(index);
         return index(index).search(Map.of("size", 0, "track_total_hits", true)).at("/hits/total/value").asLong();

@@ -47,8 +47,7 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
      */
     public Definition check(Step.Create step, IndexRules rules) throws ClusterException {
         String name = step.source().name();
-        new RefusalCheck(clusters).requireNewCopy(step.source());
-        var definition = clusters.forCopy(name, clusters.source().state().readDefinition(step.source()), null);
+        var definition = define(step.source());
         var occupant = step.occupant();
         if (!rules.registry().links().containsKey(name)) {
             if (isCopyOf(rules.target(), name)) {
@@ -60,6 +59,16 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
             }
         }
         return definition;
+    }
+
+    /**
+     * Returns the definition of a new copy. Read-only.
+     *
+     * @throws ClusterException also if the index is refused
+     */
+    public Definition define(IndexMetadata source) throws ClusterException {
+        new RefusalCheck(clusters).requireNewCopy(source);
+        return clusters.forCopy(source.name(), clusters.source().state().readDefinition(source), null);
     }
 
     /**
@@ -116,8 +125,8 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         if (!hasSameRouting(step.source())) {
             new Retirement(clusters, _ -> {}).retire(copy, link, null);
             throw FailureCode.UNSUPPORTED_INDEX.exception(
-                    "the two versions put the same id into different shards. Use the same version in both clusters,"
-                            + " and reindex it. Or restore snapshots");
+                    "its copy would put the same id into another shard. Reindex it in the source, with the version of"
+                            + " the target. Or restore snapshots");
         }
         clusters.store().update(registry -> registry.replaceLink(name, link, link.withCopy(copy)));
         events.accept(name + ": created in the target");
@@ -159,8 +168,13 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
     }
 
     private IndexMetadata createIndex(IndexMetadata source, Definition definition) throws ClusterException {
+        // With one routing shard for each shard, an older version routes by the remainder too.
+        int routingShards = definition.createdBy().routesByRemainder()
+                && !clusters.target().readNewIndexVersion().routesByRemainder()
+                        ? source.shards()
+                        : source.routingShards();
         var settings = definition.copiedSettings()
-                .put("index.number_of_routing_shards", source.routingShards())
+                .put("index.number_of_routing_shards", routingShards)
                 .put("index.translog.durability", "request");
         var response = createWithoutTemplates(source.name(), "{\"settings\": %s, \"mappings\": %s}".formatted(settings,
                 definition.mapping().isObject() ? definition.mapping() : "{}"));

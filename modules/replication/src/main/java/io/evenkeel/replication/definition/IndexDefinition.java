@@ -13,6 +13,7 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.EffectiveSettings;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ public final class IndexDefinition {
     private synchronized void update(IndexMetadata source, IndexMetadata copy) throws ClusterException {
         if (!isCurrent(source, copy)) {
             var original = clusters.source().state().readDefinition(source);
-            var caveats = new RefusalCheck(clusters).checkExistingCopy(original);
+            var caveats = new ArrayList<>(new RefusalCheck(clusters).checkExistingCopy(original));
             var actual = clusters.target().state().readDefinition(copy);
             var wanted = clusters.forCopy(copy.name(), original, actual);
             var settings = wanted.changesFor(actual);
@@ -121,10 +122,12 @@ public final class IndexDefinition {
                 change(copy, "mapping", mapping.get());
                 actual = clusters.target().state().readDefinition(copy);
             }
+            caveats.addAll(EffectiveSettings.findCaveats(original, actual));
             var differences = new ArrayList<>(describeDifferences(wanted, actual));
             differences.addAll(original.findUnexpected(clusters.source().ownSettings().find(List.of(source.name()))));
             followed = new Followed(source.version(), copy.version(), format(wanted, source, copy),
-                    List.copyOf(differences), caveats, ClusterMetadata.findPipelines(wanted.tree()).toList(),
+                    List.copyOf(differences), List.copyOf(caveats),
+                    ClusterMetadata.findPipelines(wanted.tree()).toList(),
                     !wanted.changesForClosed(actual).equals(wanted.changesFor(actual)));
         }
     }

@@ -4,8 +4,10 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.EffectiveSettings;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Refusal;
+import io.evenkeel.replication.rules.RefusalRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,27 @@ public record RefusalCheck(Clusters clusters) {
 
     /** Returns why no new copy of this index may be created, or empty if one may. */
     public Optional<Refusal> findForNewCopy(IndexMetadata source) throws ClusterException {
-        return list(clusters.source().state().readDefinition(source)).stream().findFirst();
+        var original = clusters.source().state().readDefinition(source);
+        var refusals = list(original);
+        if (!refusals.isEmpty()) {
+            return Optional.of(refusals.getFirst());
+        }
+        if (lacksSeqNos(source)) {
+            return Optional.of(RefusalRules.NO_SEQ_NOS);
+        }
+        return source.shards() == 1
+                ? Optional.empty()
+                : RefusalRules.findForRouting(source, original.createdBy(), clusters.target().readNewIndexVersion());
+    }
+
+    /** Reads the statistics twice, so that the first write of a shard is not mistaken for a lack. */
+    private boolean lacksSeqNos(IndexMetadata source) throws ClusterException {
+        for (var shard : clusters.source().readActive(source).entrySet()) {
+            if (shard.getValue().lacksSeqNos() && clusters.source().readStats(source, shard.getKey()).lacksSeqNos()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
@@ -34,7 +56,22 @@ public record RefusalCheck(Clusters clusters) {
     }
 
     /**
-     * Checks that an existing copy may continue, and returns the caveats under which it does.
+     * Predicts whether an existing copy continues, and returns all its caveats.
+     *
+     * @throws ClusterException also if a refusal applies even to an existing copy
+     */
+    public List<Caveat> predictExistingCopy(IndexMetadata source, IndexMetadata copy) throws ClusterException {
+        var original = clusters.source().state().readDefinition(source);
+        var caveats = new ArrayList<>(checkExistingCopy(original));
+        if (lacksSeqNos(source)) {
+            throw RefusalRules.NO_SEQ_NOS.failure().exception();
+        }
+        caveats.addAll(EffectiveSettings.findCaveats(original, clusters.target().state().readDefinition(copy)));
+        return caveats;
+    }
+
+    /**
+     * Checks that an existing copy may continue, and returns a caveat for each refusal that spares it.
      *
      * @param original the definition of the source index
      * @throws ClusterException also if a refusal applies even to an existing copy
@@ -52,6 +89,6 @@ public record RefusalCheck(Clusters clusters) {
 
     /** Returns all reasons to refuse an index. A new reason belongs here, usually as {@link Refusal#ofNewCopy}. */
     private List<Refusal> list(Definition original) {
-        return original.findRefusal().stream().toList();
+        return RefusalRules.list(original);
     }
 }

@@ -11,28 +11,23 @@ import io.evenkeel.elasticsearch.definition.IndexSettings;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.elasticsearch.index.Storage;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings and the mapping of an index or a template. It computes the changes that a copy needs, and decides
- * whether an index can be copied exactly.
+ * The settings and the mapping of an index or a template. It computes the changes that a copy needs.
  *
  * @param tree the settings below {@code index}, as the cluster returned them
- * @param own the names of the {@link PerClusterSettings} that a copy also receives; empty except in the result of
- *     {@link #forCopy}
+ * @param own the names of the settings that a copy also receives, such as {@link PerClusterSettings}; empty except in
+ *     the results of {@link #forCopy} and {@link #withCopied}
  */
 public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
-
-    private static final Pattern LIFECYCLE = Pattern.compile(
-            "lifecycle\\.name|(plugins|opendistro)\\.index_state_management\\.(policy_id|rollover_alias|auto_manage)");
-    private static final String USE_THE_QUEUE = "Write it through the queue, or restore snapshots";
 
     /**
      * Extracts the settings and mappings from a cluster's description of an index.
@@ -89,39 +84,36 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
         return IndexSettings.flatten(tree);
     }
 
-    /** Returns why the documents of this index cannot be copied exactly, or empty if they can. */
+    /** Returns why not even an existing copy can follow this index. {@link RefusalRules} has all refusals. */
     public Optional<Refusal> findRefusal() {
-        var source = mapping.path("_source");
-        Refusal refusal = null;
-        if (settings().entrySet()
-                .stream()
-                .anyMatch(setting -> LIFECYCLE.matcher(setting.getKey()).matches()
-                        && !setting.getValue().asText().matches("|false"))) {
-            refusal = Refusal.ofAnyCopy("it has a lifecycle policy", "Write logs through the queue, with mode: append");
-        } else if (is("disable_sequence_numbers", "true")) {
-            refusal = Refusal.ofAnyCopy("it has no sequence numbers", USE_THE_QUEUE);
-        } else if (!source.path("enabled").asBoolean(true) || is("mapping.source.mode", "disabled")) {
-            refusal = Refusal.ofAnyCopy("it stores no _source", USE_THE_QUEUE);
-        } else if (!source.path("includes").isEmpty() || !source.path("excludes").isEmpty()) {
-            refusal = Refusal.ofAnyCopy("its _source is filtered, so a copy would lack fields", USE_THE_QUEUE);
-        } else if (source.path("mode").asText().equals("synthetic") || is("mapping.source.mode", "synthetic")
-                || is("mode", "logsdb|time_series") || is("derived_source.enabled", "true")) {
-            refusal = Refusal.ofAnyCopy("it rebuilds _source from its fields, so a copy would differ", USE_THE_QUEUE);
-        } else if (is("final_pipeline", "(?!_none$).+")) {
-            refusal = Refusal.ofAnyCopy("it has a final pipeline, which would run again in the target",
-                    "Make that its default_pipeline");
-        } else if (mapping.path("properties")
-                .findValuesAsText("type")
-                .stream()
-                .anyMatch(type -> type.matches("semantic(_text)?"))) {
-            refusal = Refusal.ofAnyCopy("it has a semantic field, which the target would compute again", USE_THE_QUEUE);
-        }
-        return Optional.ofNullable(refusal);
+        return RefusalRules.findUncopyable(this);
     }
 
-    private boolean is(String setting, String pattern) {
+    public IndexVersion createdBy() {
+        String created = value("version.created");
+        return new IndexVersion(created == null ? 0 : Integer.parseInt(created));
+    }
+
+    /** Returns the explicit value of a setting, or null if the index has none. */
+    public @Nullable String value(String setting) {
         var value = settings().get(setting);
-        return value != null && value.asText().toLowerCase(Locale.ROOT).matches(pattern);
+        return value == null ? null : value.asText();
+    }
+
+    boolean is(String setting, String pattern) {
+        String value = value(setting);
+        return value != null && value.toLowerCase(Locale.ROOT).matches(pattern);
+    }
+
+    /**
+     * Returns this definition with settings that a copy receives, whatever their kind.
+     *
+     * @param changes the new values by their dotted names. Null removes a setting
+     */
+    public Definition withCopied(Map<String, @Nullable JsonNode> changes) {
+        var names = new HashSet<>(own);
+        names.addAll(changes.keySet());
+        return new Definition(IndexSettings.with(tree, changes), mapping, Set.copyOf(names));
     }
 
     /** Returns the maximum number of hits, and of terms, that one search of this index may have. */

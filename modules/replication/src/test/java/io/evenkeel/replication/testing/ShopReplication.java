@@ -18,6 +18,7 @@ import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.Plan;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.Replicator;
@@ -146,14 +147,29 @@ public final class ShopReplication {
         return status;
     }
 
+    /** As {@code --dry-run} does. */
+    public Plan plan() {
+        try (var source = connectToSource();
+                var target = connectToTarget();
+                var replicator = replicator(source, target, List.of(), Duration.ZERO)) {
+            return replicator.plan();
+        } catch (ClusterException failed) {
+            throw new AssertionError(failed);
+        }
+    }
+
+    private Replicator replicator(ClusterClient source, ClusterClient target, List<String> resync, Duration ahead) {
+        return new Replicator(new ReplicatedCluster(source, ownSettings(shop.sourceId())),
+                new ReplicatedCluster(target, ownSettings(shop.targetId())),
+                new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
+                        new Permit.ByHand(allowsClose)),
+                InstantSource.offset(InstantSource.system(), ahead), this::note);
+    }
+
     private ReplicationStatus settle(List<String> resync, Duration ahead) {
         try (var source = connectToSource();
                 var target = connectToTarget();
-                var replicator = new Replicator(new ReplicatedCluster(source, ownSettings(shop.sourceId())),
-                        new ReplicatedCluster(target, ownSettings(shop.targetId())),
-                        new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
-                                new Permit.ByHand(allowsClose)),
-                        InstantSource.offset(InstantSource.system(), ahead), this::note)) {
+                var replicator = replicator(source, target, resync, ahead)) {
             replicator.start();
             var status = await().atMost(limit)
                     .pollInterval(Duration.ofMillis(20))

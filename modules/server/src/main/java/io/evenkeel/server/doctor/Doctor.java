@@ -100,6 +100,7 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         }
         if (!WriterSetup.replicated(config).isEmpty()) {
             groups.put("replication", new ReplicationChecks(config)::apis);
+            groups.put("refusals", new ReplicationChecks(config)::refusals);
         }
         groups.put("auto scaling", outside::groups);
         groups.put("route 53", outside::traffic);

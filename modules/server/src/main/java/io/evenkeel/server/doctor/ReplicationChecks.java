@@ -8,6 +8,8 @@ import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.service.RefusalForecast;
+import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
@@ -42,6 +44,50 @@ record ReplicationChecks(EvenkeelConfig config) {
             String text = "the APIs of " + id + " are not checked: " + failed.getMessage();
             return failed.kind() == ClusterException.Kind.REFUSED ? Finding.skipped(text) : Finding.unknown(text);
         }
+    }
+
+    /** Predicts which indices replication refuses, and which copies may answer differently. */
+    List<Finding> refusals() {
+        var findings = new ArrayList<Finding>();
+        WriterSetup.replicated(config).forEach(service -> findings.addAll(refusals(service)));
+        return findings.isEmpty() ? List.of(Finding.OK) : findings;
+    }
+
+    /** Only the manage user can ask the target whether it accepts an index, but not every host has its credentials. */
+    private List<Finding> refusals(Service service) {
+        try (var replicated = WriterSetup.forReplication(config, service)) {
+            return describe(RefusalForecast.read(replicated));
+        } catch (ClusterException failed) {
+            return failed.kind() == ClusterException.Kind.REFUSED
+                    ? refusalsAsAgent(service, failed.getMessage())
+                    : List.of(notChecked(service, failed));
+        } catch (ConfigException | IllegalArgumentException | IllegalStateException unusable) {
+            return refusalsAsAgent(service, String.valueOf(unusable.getMessage()));
+        }
+    }
+
+    private List<Finding> refusalsAsAgent(Service service, String reason) {
+        try (var replicated = WriterSetup.forReading(config, service)) {
+            var findings = describe(RefusalForecast.read(replicated));
+            findings.add(Finding.skipped("not checked: the refusals that only the manage user can see. " + reason));
+            return findings;
+        } catch (ClusterException failed) {
+            return List.of(notChecked(service, failed));
+        }
+    }
+
+    private static List<Finding> describe(RefusalForecast forecast) {
+        var findings = new ArrayList<Finding>();
+        forecast.refused()
+                .forEach((index, reason) -> findings.add(Finding.warning("replication refuses " + index + ": " + reason,
+                        "remove the cause, or exclude the index. Once it has documents, it blocks a failover")));
+        forecast.caveats().forEach(caveat -> findings.add(new Finding(Finding.Level.WARNING, caveat, null)));
+        return findings;
+    }
+
+    /** Other checks report a cluster that does not respond. */
+    private static Finding notChecked(Service service, ClusterException failed) {
+        return Finding.skipped("the indices of " + service.id() + " are not checked: " + failed.getMessage());
     }
 
     /**
