@@ -76,7 +76,9 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
         private List<String> details() {
             var lines = new ArrayList<String>();
             Stream.concat(Stream.ofNullable(error),
-                    Stream.ofNullable(result).flatMap(found -> found.examples().stream()))
+                    Stream.ofNullable(result)
+                            .flatMap(found -> Stream.concat(found.examples().stream(),
+                                    Stream.ofNullable(found.searchDifference()))))
                     .forEach(line -> lines.add("- " + line));
             if (!plan.isEmpty()) {
                 lines.add(repaired == null ? "Plan:" : "Carried out:");

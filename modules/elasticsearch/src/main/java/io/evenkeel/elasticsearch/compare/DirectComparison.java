@@ -165,7 +165,7 @@ public final class DirectComparison {
         }
     }
 
-    private IndexResult result(IndexPair.Sizes sizes, @Nullable Long sampled) {
+    private IndexResult result(IndexPair.Sizes sizes, @Nullable Long sampled) throws ClusterException {
         boolean hasSource = pair.left().storage().hasSource() && pair.right().storage().hasSource();
 
         var coverage = new Coverage(sizes.larger(), 0, sampled).without(hasSource ? pair.unread() : sizes.larger());
@@ -174,7 +174,8 @@ public final class DirectComparison {
                 Stream.of(pair.left(), pair.right())
                         .flatMap(side -> describeLimits(side.storage(), sampled))
                         .distinct()
-                        .toList());
+                        .toList(),
+                new SearchComparison(pair, names).findDifference().orElse(null));
     }
 
     private Stream<String> describeLimits(Storage storage, @Nullable Long sampled) {

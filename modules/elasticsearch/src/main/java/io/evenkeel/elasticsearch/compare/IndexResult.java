@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.text.Counts;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of comparing the documents of one index.
@@ -17,9 +18,11 @@ import java.util.List;
  * @param lostInBoth how many writes in a sample of recent queued writes are missing from both clusters
  * @param examples a few ids, and how those documents differ
  * @param limits sentences that describe what the comparison of this index cannot detect
+ * @param searchDifference describes a document that both clusters store equally, but that their searches return
+ *     differently. It does not count as a differing document. Null if none was found, and for a queued index
  */
 public record IndexResult(long primary, long standby, Coverage coverage, long differing, long inFlight, long lostInBoth,
-        List<String> examples, List<String> limits) {
+        List<String> examples, List<String> limits, @Nullable String searchDifference) {
 
     public static final int EXAMPLES = 5;
 
@@ -29,6 +32,11 @@ public record IndexResult(long primary, long standby, Coverage coverage, long di
         limits = List.copyOf(limits);
     }
 
+    public IndexResult(long primary, long standby, Coverage coverage, long differing, long inFlight, long lostInBoth,
+            List<String> examples, List<String> limits) {
+        this(primary, standby, coverage, differing, inFlight, lostInBoth, examples, limits, null);
+    }
+
     /** Describes a difference that shows only in the document counts. */
     public static String describeSurplus(long inPrimary, ClusterId primaryName, ClusterId standbyName) {
         return (inPrimary > 0 ? standbyName : primaryName) + " has " + Counts.exact(Math.abs(inPrimary), "document")
@@ -36,7 +44,7 @@ public record IndexResult(long primary, long standby, Coverage coverage, long di
     }
 
     public boolean foundEqual() {
-        return differing == 0 && lostInBoth == 0 && !coverage.leavesOutMuch();
+        return differing == 0 && lostInBoth == 0 && searchDifference == null && !coverage.leavesOutMuch();
     }
 
     /** Returns false if so many writes were in flight that they could hide a significant difference. */
@@ -56,6 +64,9 @@ public record IndexResult(long primary, long standby, Coverage coverage, long di
         }
         if (lostInBoth > 0) {
             return "both clusters lack " + Counts.exact(lostInBoth, "recent write");
+        }
+        if (searchDifference != null) {
+            return "searches return other content";
         }
         if (coverage.leavesOutMuch()) {
             return "too much was left out";

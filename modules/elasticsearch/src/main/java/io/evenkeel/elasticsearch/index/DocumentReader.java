@@ -163,7 +163,7 @@ public final class DocumentReader {
         boolean continues = true;
         for (int from = 0; continues && from < listed.size();) {
             var part = readFitting(listed.subList(from, listed.size()), own,
-                    hits -> search(index.searchPath(shard), hits.stream().map(this::idOf).toList(), hits.size(), true));
+                    hits -> search(index.searchPath(shard), hits.stream().map(this::idOf).toList(), hits.size(), sourceOption(true)));
             var read = part.documents().stream().map(this::idOf).collect(Collectors.toSet());
             continues = visit(part.documents(), true, visitor)
                     && visit(part.asked().stream().filter(hit -> !read.contains(idOf(hit))).toList(), false, visitor);
@@ -177,8 +177,8 @@ public final class DocumentReader {
                 || visitor.visit(hits.stream().map(hit -> Map.entry(idOf(hit), stored(hit))).toList(), hasContent);
     }
 
-    private Object sourceOption(boolean withContent) {
-        return withContent ? Storage.wholeSource(storage.hidesVectors()) : false;
+    private Map<String, ?> sourceOption(boolean withContent) {
+        return Map.of("_source", withContent ? Storage.wholeSource(storage.hidesVectors()) : false);
     }
 
     /** Returns the version of each document. Documents that do not exist are omitted. */
@@ -199,6 +199,21 @@ public final class DocumentReader {
         var found = new HashMap<DocumentId, StoredDocument>();
         for (int from = 0; from < ids.size();) {
             var part = fetchFitting(ids.subList(from, ids.size()));
+            part.documents().forEach(document -> found.put(idOf(document), stored(document)));
+            from += part.asked().size();
+        }
+        return found;
+    }
+
+    /**
+     * Like {@link #get}, but with the content that an ordinary search returns, as of the last refresh. That content may
+     * lack the vectors. Unreadable documents are omitted.
+     */
+    public Map<DocumentId, StoredDocument> searchAsClient(List<DocumentId> ids) throws ClusterException {
+        var found = new HashMap<DocumentId, StoredDocument>();
+        for (int from = 0; from < ids.size();) {
+            var part = readFitting(ids.subList(from, ids.size()), sizer,
+                    some -> distinct(search(index.searchPath(), some, maxHits(some), Map.of()).stream()));
             part.documents().forEach(document -> found.put(idOf(document), stored(document)));
             from += part.asked().size();
         }
@@ -277,13 +292,23 @@ public final class DocumentReader {
         return index.appends() ? Math.clamp(storage.maxHits() / HITS_PER_ID, 1, PAGE) : PAGE;
     }
 
+    private int maxHits(List<DocumentId> ids) {
+        return index.appends() ? HITS_PER_ID * ids.size() : ids.size();
+    }
+
     private List<JsonNode> fetch(List<DocumentId> ids, boolean withSource) throws ClusterException {
         // A multi-get cannot read all indices of a rollover alias or a data stream, so use a search for those.
         var documents = index.appends()
-                ? search(index.searchPath(), ids, HITS_PER_ID * ids.size(), withSource).stream()
+                ? search(index.searchPath(), ids, maxHits(ids), sourceOption(withSource)).stream()
                 : multiGet(ids, withSource);
-        // If two indices of a rollover have the same id, keep the document with the lowest digest, so that both
-        // clusters choose the same one.
+        return distinct(documents);
+    }
+
+    /**
+     * If two indices of a rollover have the same id, keeps the document with the lowest digest, so that both clusters
+     * choose the same one.
+     */
+    private List<JsonNode> distinct(Stream<JsonNode> documents) {
         return List
                 .copyOf(documents
                         .collect(Collectors.toMap(this::idOf, document -> document,
@@ -292,11 +317,12 @@ public final class DocumentReader {
                         .values());
     }
 
-    private List<JsonNode> search(String path, List<DocumentId> ids, int size, boolean withSource)
+    private List<JsonNode> search(String path, List<DocumentId> ids, int size, Map<String, ?> options)
             throws ClusterException {
-        var request = Map.of("size", Math.min(size, storage.maxHits()), "sort", "_doc", "_source",
-                sourceOption(withSource), "version", true, "query",
-                Map.of("ids", Map.of("values", ids.stream().map(DocumentId::id).toList())));
+        var request = new HashMap<String, Object>(Map.of("size", Math.min(size, storage.maxHits()), "sort", "_doc",
+                "version", true, "query",
+                Map.of("ids", Map.of("values", ids.stream().map(DocumentId::id).toList()))));
+        request.putAll(options);
         return hits(index.complete(index.cluster().search(path, request, ids.size() == 1)));
     }
 

@@ -16,6 +16,7 @@ import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.Engine;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -36,6 +37,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code evenkeel compare URL URL}. The nightly tests also run it between different engines. */
 @Tag("long")
@@ -236,6 +239,37 @@ final class CompareClustersFaultIT {
         bulk(STANDBY, "", IntStream.of(5), id -> document.apply(id).replaceFirst("\\[[^,]+", "[0.5"));
 
         assertThat(List.of(differing(1), differing(1, "--full"))).containsOnly(1L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"object", "nested"})
+    void vectorsThatOnlyTheSearchesOfOneClusterOmitAreADifference(String parent) {
+        assumeTrue(clusters.engine(STANDBY) == Engine.ELASTICSEARCH_9
+                && clusters.engine(PRIMARY).toString().startsWith("elasticsearch"));
+        // Elasticsearch 8 lacks the setting, and returns the vectors.
+        String keeps =
+                clusters.engine(PRIMARY) == Engine.ELASTICSEARCH_9 ? "'mapping.exclude_source_vectors': false" : "";
+        createWithRareVector(PRIMARY, parent, keeps);
+        createWithRareVector(STANDBY, parent, "");
+
+        for (var found : List.of(report(1).result(), report(1, "--full").result())) {
+            assertThat(found.differing()).isZero();
+            assertThat(found.searchDifference()).contains("document rare ");
+        }
+        assertThat(compare(1)).contains("searches return other content", "Resync the index");
+
+        call(STANDBY, "DELETE", "/" + shop, "");
+        createWithRareVector(STANDBY, parent, "'mapping.exclude_source_vectors': false");
+        assertThat(report(keeps.isEmpty() ? 1 : 0, "--full").result().foundEqual()).isTrue();
+    }
+
+    private void createWithRareVector(ClusterId cluster, String parent, String settings) {
+        call(cluster, "PUT", "/" + shop, """
+                {'settings': {%s}, 'mappings': {'properties': {'price': {'type': 'long'},
+                 'part': {'type': '%s', 'properties': {'v': {'type': 'dense_vector', 'dims': 2, 'index': false}}}}}}"""
+                .formatted(settings, parent));
+        write(cluster, "", IntStream.range(0, 2_000), 1);
+        call(cluster, "PUT", "/" + shop + "/_doc/rare?refresh=true", "{'part': {'v': [0.1234567891, 4]}}");
     }
 
     @Test

@@ -182,7 +182,7 @@ public final class CopyComparison {
         var problems = new ReplicationProblems(service.id());
         var differing = new TreeMap<String, IndexResult>();
         results.forEach((index, result) -> differing.put(index, result.found()));
-        differing.values().removeIf(found -> found.differing() == 0);
+        differing.values().removeIf(found -> found.differing() == 0 && found.searchDifference() == null);
         if (differing.isEmpty()) {
             boolean isCompared = now.status()
                     .indices()
@@ -195,9 +195,14 @@ public final class CopyComparison {
                 .stream()
                 .limit(INDICES_NAMED)
                 .map(each -> each.getKey() + ": " + each.getValue().describe() + ". For example, "
-                        + each.getValue().examples().getFirst());
+                        + findExample(each.getValue()));
         return Optional.of(
                 problems.differences(findings.toList(), differing.values().stream().anyMatch(CopyComparison::isMuch)));
+    }
+
+    private static String findExample(IndexResult found) {
+        String inSearches = found.searchDifference();
+        return found.differing() == 0 && inSearches != null ? inSearches : found.examples().getFirst();
     }
 
     private static boolean isMuch(IndexResult found) {

@@ -3,6 +3,7 @@ package io.evenkeel.replication.service;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
@@ -11,11 +12,13 @@ import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
+import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.ShopFixture;
+import io.evenkeel.testkit.elasticsearch.Engine;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -74,6 +77,31 @@ final class CopyComparisonFaultIT extends ShopFixture {
 
         shop.change(PRIMARY, "7=1");
         assertThat(catchUpAndCompare()).map(ProblemReported::status).contains(Alert.Status.RESOLVED);
+    }
+
+    @Test
+    void aCopyWhoseSearchesOmitTheVectorsWarnsButLacksNothing() throws Exception {
+        assumeTrue(TwoClusters.BOTH.stream().allMatch(cluster -> clusters.engine(cluster) == Engine.ELASTICSEARCH_9));
+        String index = """
+                {'settings': {'mapping.exclude_source_vectors': %s},
+                 'mappings': {'properties': {'v': {'type': 'dense_vector', 'dims': 2}}}}""";
+        shop.call(PRIMARY, "PUT", "/@", index.formatted(false));
+        status.set(replication.catchUp());
+        // Replication would not create such a copy, so it is built by hand.
+        shop.call(STANDBY, "DELETE", "/@", "");
+        shop.call(STANDBY, "PUT", "/@", index.formatted(true));
+        TwoClusters.BOTH.forEach(cluster -> shop.call(cluster, "PUT", "/@/_doc/7?refresh=true", "{'v': [3, 4]}"));
+        var past = new CopyComparison(service,
+                () -> Optional.of(new CopyComparison.Running(PRIMARY, status.get(), (_, flaw) -> reported.set(flaw))),
+                InstantSource.fixed(Instant.EPOCH));
+
+        past.takeTurn(Duration.ZERO);
+        past.takeTurn(Duration.ZERO);
+
+        var alert = past.findDifferences().orElseThrow();
+        assertThat(List.of(alert.status(), alert.severity())).containsExactly(Alert.Status.FIRING, Severity.WARN);
+        assertThat(alert.lines()).anyMatch(line -> line.contains("document 7 ") && line.contains("Resync"));
+        assertThat(reported.get()).returns(0L, Flaw::missing).returns(null, Flaw::undeleted);
     }
 
     @Test
