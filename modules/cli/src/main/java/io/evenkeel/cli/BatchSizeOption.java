@@ -17,7 +17,7 @@ public final class BatchSizeOption {
     @Option(names = "--batch-size", paramLabel = "N",
             description = "maximum number of documents per read request, 1 to " + ClusterAccess.MAX_BATCH_SIZE
                     + "; default: " + ClusterAccess.DEFAULT_BATCH_SIZE
-                    + ". Lower it if documents are several MB in size")
+                    + ". Lower it if documents are several MB in size and the cluster forbids scripts")
     void set(int value) {
         if (value < 1 || value > ClusterAccess.MAX_BATCH_SIZE) {
             throw new ParameterException(spec.commandLine(),

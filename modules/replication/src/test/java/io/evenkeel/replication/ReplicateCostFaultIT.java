@@ -10,6 +10,7 @@ import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rewind.Rewind;
@@ -85,7 +86,7 @@ final class ReplicateCostFaultIT extends ShopFixture {
     }
 
     @Test
-    void aRoundWithNewWritesSendsFourRequestsToTheSourceBesideItsPoll() {
+    void aRoundWithNewWritesSendsFourOrFiveRequestsToTheSourceBesideItsPoll() {
         shop.create("@", 1, "");
         shop.write("@", IntStream.range(0, 10), 1);
         try (var live = new LiveReplication(shop, "@")) {
@@ -102,9 +103,10 @@ final class ReplicateCostFaultIT extends ShopFixture {
                 });
             }
             // A poll reads the state and the statistics. A round refreshes, searches, and reads both again for
-            // durability.
+            // durability. Where scripts run, it also measures the new documents.
+            int perRound = TwoClusters.hasAllModules() ? 5 : 4;
             assertThat(count("/_refresh")).isEqualTo(10);
-            assertThat(requests).hasSizeLessThanOrEqualTo(2 * (polls.size() + 2) + 4 * 10);
+            assertThat(requests).hasSizeLessThanOrEqualTo(2 * (polls.size() + 2) + perRound * 10);
         }
     }
 

@@ -9,8 +9,10 @@ import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.ShopFixture;
 import java.io.IOException;
@@ -104,6 +106,27 @@ final class ReplicateIsolationFaultIT extends ShopFixture {
                 .contains(shop.name + ".live", shop.name + "-2");
 
         assertThat(shop.alias("@.live")).containsExactly("@-1");
+    }
+
+    @Test
+    @Tag("long")
+    @Tag("replication")
+    void whereScriptsRunNoResponseExceedsABatchHoweverLargeDocumentsAreScattered() throws IOException {
+        assumeTrue(TwoClusters.hasAllModules());
+        String large = "{'index': {}}\n{'text': '" + "x".repeat(1_500_000) + "'}";
+        shop.create("@", 1, UNINDEXED);
+        for (int run = 0; run < 5; run++) {
+            shop.write("@", IntStream.range(300 * run, 300 * run + 300), 1);
+            shop.bulk(PRIMARY, "@", Stream.of(large, large, large));
+        }
+        try (var proxy = new FaultyProxy(shop.source)) {
+            shop.source = proxy.url();
+
+            replication.catchUp();
+            replication.assertComparesEqual();
+
+            assertThat(proxy.largestResponse.get()).isBetween(1_500_000, 4 << 20);
+        }
     }
 
     /** {@link ReplicateLargeFaultIT} has the same at full size. */

@@ -2,6 +2,7 @@ package io.evenkeel.replication;
 
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.elasticsearch.testing.TwoClusters;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Large documents after many small ones crash no cluster with 1 GiB of heap, with the default batch size. */
+/** Large documents after small ones crash no cluster with 1 GiB of heap, with the default batch size. */
 @Tag("long")
 @Tag("modules")
 final class ReplicateLargeFaultIT {
@@ -56,6 +57,25 @@ final class ReplicateLargeFaultIT {
         replication.rewind();
 
         assertThat(shop.count(PRIMARY, Registry.UNREPLICATED)).isEqualTo(SMALL + LARGE);
+        assertThat(nodes).allMatch(ElasticsearchNode::isAlive);
+    }
+
+    @Test
+    void severalIndicesWithAFewSmallAndThenHugeDocumentsAreCopiedAtOnce() {
+        byte[] huge = ("{\"text\": \"" + "x".repeat(10_000_000) + "\"}").getBytes(UTF_8);
+        var indices = Stream.generate(() -> new Shop(shop.source, shop.target, shared.processes())).limit(4).toList();
+        for (var index : indices) {
+            index.create("@", 1, "'mappings': {'enabled': false}");
+            index.write("@", IntStream.range(0, 8), 1);
+            assertThat(IntStream.range(0, 32)).allMatch(id -> index.put("huge-" + id, huge));
+        }
+        var all = replication.of("shop-*");
+        all.limit = Duration.ofMinutes(10);
+
+        all.catchUp();
+
+        all.assertComparesEqual();
+        assertThat(indices).allMatch(index -> index.count(STANDBY, "@") == 40);
         assertThat(nodes).allMatch(ElasticsearchNode::isAlive);
     }
 

@@ -69,6 +69,8 @@ public final class ClusterClient implements AutoCloseable {
      * later point to another version or engine that does have search pipelines.
      */
     private static final Duration RECHECK_PIPELINES_AFTER = Duration.ofMinutes(1);
+    /** After a cluster has rejected all scripts, how long no reader tries one. Only a restart can enable them. */
+    private static final Duration RECHECK_SCRIPTS_AFTER = Duration.ofMinutes(10);
     /** Pins a request to one host. Elastic's client has no request option that stops it from trying the next node. */
     private static final ScopedValue<HttpHost> ONLY_HOST = ScopedValue.newInstance();
 
@@ -79,6 +81,7 @@ public final class ClusterClient implements AutoCloseable {
     private volatile Rest5Client client;
     private volatile HttpHost lastResponded;
     private volatile Deadline lacksSearchPipelinesUntil = Deadline.after(Duration.ZERO);
+    private volatile Deadline lacksScriptsUntil = Deadline.after(Duration.ZERO);
 
     public ClusterClient(ClusterAccess access) {
         this(access, ClusterResponse.UNNAMED);
@@ -202,7 +205,16 @@ public final class ClusterClient implements AutoCloseable {
      * @param mayBeLarge allows a response of 32 MiB instead of 8 MiB
      */
     public ClusterResponse search(String path, Map<String, ?> body, boolean mayBeLarge) throws ClusterException {
-        return primaries.search(path, each -> searchStored(each, body, mayBeLarge), ClusterResponse::body);
+        var response = primaries.search(path, each -> searchStored(each, body, mayBeLarge), ClusterResponse::body);
+        if (response.rejectsScripts()) {
+            lacksScriptsUntil = Deadline.after(RECHECK_SCRIPTS_AFTER);
+        }
+        return response;
+    }
+
+    /** Returns false if a recent {@link #search} has shown that the cluster runs no inline Painless script. */
+    public boolean mayRunScripts() {
+        return lacksScriptsUntil.hasPassed();
     }
 
     private ClusterResponse searchStored(String path, Map<String, ?> body, boolean mayBeLarge) throws ClusterException {

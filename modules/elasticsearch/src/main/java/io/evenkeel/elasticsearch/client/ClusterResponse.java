@@ -61,6 +61,16 @@ public record ClusterResponse(int status, JsonNode body, String cluster) {
         return body.at("/error/reason").asText().contains("non dynamic setting");
     }
 
+    /**
+     * Returns whether a search was rejected because the cluster lacks Painless, or forbids the type or the context of
+     * its script. Both engines show that only in the reason text.
+     */
+    boolean rejectsScripts() {
+        return status == 400 && body.at("/error/root_cause/0/reason")
+                .asText()
+                .matches("script_lang not supported .*|cannot execute .*scripts.*");
+    }
+
     /** Describes the error with its status, type, reason and causes. For a write, the text may quote the document. */
     public String error() {
         if (errorType().isEmpty()) {

@@ -1,9 +1,9 @@
 package io.evenkeel.elasticsearch.index;
 
+import static io.evenkeel.elasticsearch.index.ContentReader.sourceOf;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BinaryNode;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.index.Storage.Shard;
 import java.util.Comparator;
@@ -32,11 +32,6 @@ public final class DocumentReader {
      * one page.
      */
     private static final String KEEP_ALIVE = "30m";
-    /**
-     * How many hits to request per id when searching a rollover alias or a data stream, in which several indices may
-     * each have a document with that id.
-     */
-    private static final int HITS_PER_ID = 10;
 
     /**
      * A random sample of ids.
@@ -69,13 +64,13 @@ public final class DocumentReader {
     private final Storage storage;
     private final Digester digester;
     private final Set<DocumentId> unread = new HashSet<>();
-    private final BatchSizer sizer;
+    private final ContentReader contents;
 
     public DocumentReader(IndexClient index, Storage storage, Digester digester) {
         this.index = index;
         this.storage = storage;
         this.digester = digester;
-        sizer = new BatchSizer(Math.min(index.cluster().batchSize(), maxIds()));
+        contents = new ContentReader(index, storage, maxIds());
     }
 
     public IndexClient index() {
@@ -132,7 +127,7 @@ public final class DocumentReader {
      */
     public void scroll(Shard shard, Map<String, ?> query, boolean withContent, PageVisitor visitor)
             throws ClusterException, InterruptedException {
-        var own = new BatchSizer(Math.min(index.cluster().batchSize(), storage.maxHits()));
+        var own = new ContentReader(index, storage, index.searchPath(shard), MAX_SCROLL_PAGE);
         var page = index.complete(index.cluster()
                 .search(index.searchPath(shard) + "&scroll=" + KEEP_ALIVE,
                         Map.of("query", query, "size", Math.min(storage.maxHits(), MAX_SCROLL_PAGE), "sort", "_doc",
@@ -158,16 +153,18 @@ public final class DocumentReader {
         }
     }
 
-    private boolean visitContents(Shard shard, List<JsonNode> listed, BatchSizer own, PageVisitor visitor)
+    private boolean visitContents(Shard shard, List<JsonNode> listed, ContentReader own, PageVisitor visitor)
             throws ClusterException, InterruptedException {
+        var ids = listed.stream().map(this::idOf).toList();
         boolean continues = true;
-        for (int from = 0; continues && from < listed.size();) {
-            var part = readFitting(listed.subList(from, listed.size()), own,
-                    hits -> search(index.searchPath(shard), hits.stream().map(this::idOf).toList(), hits.size(), sourceOption(true)));
+        for (int from = 0; continues && from < ids.size();) {
+            var part = own.readFirst(ids.subList(from, ids.size()),
+                    some -> search(index.searchPath(shard), some, some.size(), sourceOption(true)));
             var read = part.documents().stream().map(this::idOf).collect(Collectors.toSet());
+            var asked = listed.subList(from, from + part.asked().size());
             continues = visit(part.documents(), true, visitor)
-                    && visit(part.asked().stream().filter(hit -> !read.contains(idOf(hit))).toList(), false, visitor);
-            from += part.asked().size();
+                    && visit(asked.stream().filter(hit -> !read.contains(idOf(hit))).toList(), false, visitor);
+            from += asked.size();
         }
         return continues;
     }
@@ -212,7 +209,7 @@ public final class DocumentReader {
     public Map<DocumentId, StoredDocument> searchAsClient(List<DocumentId> ids) throws ClusterException {
         var found = new HashMap<DocumentId, StoredDocument>();
         for (int from = 0; from < ids.size();) {
-            var part = readFitting(ids.subList(from, ids.size()), sizer,
+            var part = contents.readFirst(ids.subList(from, ids.size()),
                     some -> distinct(search(index.searchPath(), some, maxHits(some), Map.of()).stream()));
             part.documents().forEach(document -> found.put(idOf(document), stored(document)));
             from += part.asked().size();
@@ -240,60 +237,22 @@ public final class DocumentReader {
         }
     }
 
-    private Part<DocumentId> fetchFitting(List<DocumentId> ids) throws ClusterException {
-        var part = readFitting(ids, sizer, some -> fetch(some, true));
+    private ContentReader.Part fetchFitting(List<DocumentId> ids) throws ClusterException {
+        var part = contents.readFirst(ids, some -> fetch(some, true));
         if (!part.isUnreadable()) {
             return part;
         }
         var withoutContent = fetch(part.asked(), false);
         unread.addAll(part.asked());
-        return new Part<>(part.asked(), withoutContent, true);
-    }
-
-    /**
-     * Some of the requested document keys, and the documents that were read for them.
-     *
-     * @param isUnreadable whether the content of the single document in {@code asked} could not be read
-     */
-    private record Part<K>(List<K> asked, List<JsonNode> documents, boolean isUnreadable) {}
-
-    @FunctionalInterface
-    private interface ContentRequest<K> {
-        List<JsonNode> send(List<K> keys) throws ClusterException;
-    }
-
-    /** Reads the content of as many of the first documents as fit into one response. */
-    private static <K> Part<K> readFitting(List<K> keys, BatchSizer sizer, ContentRequest<K> request)
-            throws ClusterException {
-        while (true) {
-            var asked = first(keys, sizer.next(limit -> first(keys, limit), sample -> sizes(request.send(sample))));
-            try {
-                var documents = request.send(asked);
-                sizer.record(sizes(documents));
-                return new Part<>(asked, documents, false);
-            } catch (UnreadableResponseException _) {
-                if (asked.size() == 1) {
-                    return new Part<>(asked, List.of(), true);
-                }
-                sizer.shrink();
-            }
-        }
-    }
-
-    private static <K> List<K> first(List<K> keys, int limit) {
-        return keys.subList(0, Math.min(keys.size(), limit));
-    }
-
-    private static List<Integer> sizes(List<JsonNode> documents) {
-        return documents.stream().map(document -> sourceOf(document).length).toList();
+        return new ContentReader.Part(part.asked(), withoutContent, true);
     }
 
     private int maxIds() {
-        return index.appends() ? Math.clamp(storage.maxHits() / HITS_PER_ID, 1, PAGE) : PAGE;
+        return index.appends() ? Math.clamp(storage.maxHits() / ContentReader.HITS_PER_ID, 1, PAGE) : PAGE;
     }
 
     private int maxHits(List<DocumentId> ids) {
-        return index.appends() ? HITS_PER_ID * ids.size() : ids.size();
+        return ContentReader.maxHits(index, storage, ids);
     }
 
     private List<JsonNode> fetch(List<DocumentId> ids, boolean withSource) throws ClusterException {
@@ -319,9 +278,8 @@ public final class DocumentReader {
 
     private List<JsonNode> search(String path, List<DocumentId> ids, int size, Map<String, ?> options)
             throws ClusterException {
-        var request = new HashMap<String, Object>(Map.of("size", Math.min(size, storage.maxHits()), "sort", "_doc",
-                "version", true, "query",
-                Map.of("ids", Map.of("values", ids.stream().map(DocumentId::id).toList()))));
+        var request = new HashMap<String, Object>(
+                Map.of("size", size, "sort", "_doc", "version", true, "query", ContentReader.query(ids)));
         request.putAll(options);
         return hits(index.complete(index.cluster().search(path, request, ids.size() == 1)));
     }
@@ -350,10 +308,5 @@ public final class DocumentReader {
         byte[] source = sourceOf(document);
         return new StoredDocument(document.path("_version").asLong(),
                 source.length == 0 ? null : digester.digest(source));
-    }
-
-    /** Returns the content, or an empty array if the response has none. */
-    private static byte[] sourceOf(JsonNode document) {
-        return document.path("_source") instanceof BinaryNode bytes ? bytes.binaryValue() : new byte[0];
     }
 }

@@ -209,10 +209,11 @@ final class ManagedDomainClientIT {
             var cluster = new ReplicatedCluster(client);
             var shard = PrimaryShard.read(cluster, cluster.state().readCatalog(shop.name).indices().get(shop.name), 0);
             var ids = IntStream.range(0, 10).mapToObj(id -> new DocumentId(String.valueOf(id), null)).toList();
-            List<ThrowingCallable> reads =
-                    List.of(() -> shard.get(ids, 3), () -> shard.findSeqNos(Searchable.query(List.of("missing")), 1),
-                            () -> new PointInTime(shard, 10, new ConcurrencyLimits(1)).close());
-            assertThat(shard.get(ids, 3)).isNotEmpty().hasSize(shard.findSeqNos(DocumentReader.ALL, 10).size());
+            List<ThrowingCallable> reads = List.of(() -> shard.get(ids, 3),
+                    () -> shard.find(Searchable.query(List.of("missing")), 1, Map.of(), false),
+                    () -> new PointInTime(shard, 10, new ConcurrencyLimits(1)).close());
+            assertThat(shard.get(ids, 3)).isNotEmpty()
+                    .hasSize(shard.find(DocumentReader.ALL, 10, Map.of(), false).size());
             reads.forEach(read -> assertThatCode(read).doesNotThrowAnyException());
 
             proxy.rewrite = body -> body.replace("[" + shard.stats().node() + "]", "[former]");

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.cluster;
 
+import static java.util.Objects.requireNonNullElse;
+
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.index.BatchSizer;
@@ -35,21 +37,24 @@ public final class Pager {
         }
     }
 
-    /** Limits the number of documents per page by their size; null if this pager reads only ids. */
-    private final @Nullable BatchSizer sizer;
+    /** The cluster from which a pager reads content, and the sizer that limits each page. */
+    private record Content(ReplicatedCluster cluster, BatchSizer sizer) {}
+
+    /** Null if this pager reads only ids. */
+    private final @Nullable Content content;
     /**
      * How many sequence numbers the next query spans. The cost of a search grows with the number of documents in its
      * range, so the range is kept about as small as one page needs.
      */
     private long window;
 
-    private Pager(@Nullable BatchSizer sizer, long window) {
-        this.sizer = sizer;
+    private Pager(@Nullable Content content, long window) {
+        this.content = content;
         this.window = window;
     }
 
     public static Pager forDocuments(ReplicatedCluster cluster) {
-        return new Pager(new BatchSizer(cluster.client().batchSize()), IDS_PER_PAGE);
+        return new Pager(new Content(cluster, new BatchSizer(cluster.client().batchSize())), IDS_PER_PAGE);
     }
 
     /**
@@ -90,7 +95,9 @@ public final class Pager {
             Object source) throws ClusterException {
         long after = expected.after();
         var part = new SeqNoRange(after, expected.upTo() - window > after ? after + window : bound);
-        var page = read(shard, filter, part, maxHits, source);
+        // Past the expected range, any number of documents may follow.
+        long documents = expected.width() > 0 ? expected.width() : Long.MAX_VALUE;
+        var page = read(shard, filter, part, new Reading(documents, maxHits, source));
         if (page.end() < part.upTo()) {
             window = Math.max(IDS_PER_PAGE, 2 * (page.end() - after));
         } else if (part.upTo() < bound) {
@@ -100,14 +107,21 @@ public final class Pager {
     }
 
     /**
+     * The parameters for the searches of one page.
+     *
+     * @param expected about how many documents remain at most
+     */
+    private record Reading(long expected, int maxHits, Object source) {}
+
+    /**
      * Reads one page. After an index has been shrunk with the shrink API, several documents of a shard can share a
      * sequence number. A page never ends between such documents.
      */
-    private Page read(Searchable shard, Map<String, ?> filter, SeqNoRange range, int maxHits, Object source)
+    private Page read(Searchable shard, Map<String, ?> filter, SeqNoRange range, Reading reading)
             throws ClusterException {
-        var found = find(shard, query(filter, range, List.of()), maxHits, source);
+        var found = find(shard, query(filter, range, List.of()), reading);
         if (!found.isFull()) {
-            return new Page(found.hits(), range.upTo());
+            return new Page(found.hits(), Math.min(range.upTo(), found.upTo()));
         }
         long last = found.hits().getLast().seqNo();
         // More documents may share the last sequence number of a full page, so leave that number to the next page,
@@ -118,7 +132,7 @@ public final class Pager {
         }
         var hits = new ArrayList<>(found.hits());
         while (found.isFull()) {
-            found = find(shard, query(filter, new SeqNoRange(last - 1, last), hits), maxHits, source);
+            found = find(shard, query(filter, new SeqNoRange(last - 1, last), hits), reading);
             hits.addAll(found.hits());
         }
         return new Page(hits, last);
@@ -133,52 +147,52 @@ public final class Pager {
      * The hits of a single search request.
      *
      * @param isFull whether the search returned as many hits as requested, so that more may follow
+     * @param upTo the search has ignored the documents above this sequence number
      */
-    private record Found(List<Hit> hits, boolean isFull) {}
+    private record Found(List<Hit> hits, boolean isFull, long upTo) {}
+
+    private Found find(Searchable shard, Map<String, ?> query, Reading reading) throws ClusterException {
+        if (content != null) {
+            return findFitting(content, new RemainingHits(content.cluster().client(), shard, query, reading.source()),
+                    reading);
+        }
+        int size = Math.min(IDS_PER_PAGE, reading.maxHits());
+        var hits = shard.find(query, size, Map.of("sort", Searchable.bySeqNo("asc")), size == 1);
+        return new Found(hits, hits.size() == size, Long.MAX_VALUE);
+    }
 
     /**
      * Searches, and retries with fewer documents until the response is readable. A single unreadable document is
      * returned without its content.
      */
-    private Found find(Searchable shard, Map<String, ?> query, int maxHits, Object source) throws ClusterException {
-        if (sizer == null) {
-            return search(shard, query, Math.min(IDS_PER_PAGE, maxHits), false);
-        }
+    private static Found findFitting(Content content, RemainingHits remaining, Reading reading)
+            throws ClusterException {
         while (true) {
-            int size = Math.min(maxHits, sizer.next(limit -> shard.findSeqNos(query, Math.min(limit, maxHits)),
-                    sample -> sizes(search(shard, among(query, sample), sample.size(), source))));
+            var batch = content.sizer().next(remaining, reading.expected(), reading.maxHits());
+            if (batch.size() == 0) {
+                return new Found(List.of(), false, Long.MAX_VALUE);
+            }
+            // Without this bound, documents of unknown size would replace those that are deleted in the meantime.
+            long upTo = requireNonNullElse(batch.last(), Long.MAX_VALUE);
+            var chosen = remaining.and(Searchable.query(SeqNoRange.upTo(upTo)));
             try {
-                var found = search(shard, query, size, source);
-                sizer.record(sizes(found));
-                return found;
+                var hits = content.cluster().largeRequests().send(batch.bytes(), () -> chosen.read(batch.size()));
+                content.sizer().record(hits.stream().map(Hit::bytes).toList());
+                return new Found(hits, hits.size() == batch.size(), upTo);
             } catch (UnreadableResponseException _) {
-                if (size == 1) {
-                    return search(shard, query, 1, false);
+                content.sizer().shrink();
+                if (batch.size() == 1) {
+                    var hits = chosen.withoutContent().read(1);
+                    return new Found(hits, !hits.isEmpty(), upTo);
                 }
-                sizer.shrink();
             }
         }
     }
 
-    private static Map<String, ?> among(Map<String, ?> query, List<Long> seqNos) {
-        var ranges = seqNos.stream().map(seqNo -> new SeqNoRange(seqNo - 1, seqNo)).toList();
-        return Map.of("bool", Map.of("filter", List.of(query, Searchable.anyOf(ranges))));
-    }
-
-    private static Found search(Searchable shard, Map<String, ?> query, int size, Object source)
-            throws ClusterException {
-        var hits = shard.find(query, size, Map.of("sort", Searchable.bySeqNo("asc"), "_source", source), size == 1);
-        return new Found(hits, hits.size() == size);
-    }
-
-    private static List<Integer> sizes(Found found) {
-        return found.hits().stream().map(Hit::bytes).toList();
-    }
-
     /** Reduces the page size. Call this after a cluster was too busy to handle a page. */
     public void shrink() {
-        if (sizer != null) {
-            sizer.shrink();
+        if (content != null) {
+            content.sizer().shrink();
         }
     }
 }

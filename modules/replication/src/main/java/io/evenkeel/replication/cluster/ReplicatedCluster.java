@@ -60,6 +60,7 @@ public final class ReplicatedCluster {
     private final Bulks bulks;
     private final PerClusterSettings ownSettings;
     private final Counters counters = new Counters();
+    private final LargeRequests largeRequests = new LargeRequests();
     private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
 
     /**
@@ -100,10 +101,16 @@ public final class ReplicatedCluster {
      * request would otherwise create it.
      */
     public ClusterResponse bulk(IndexMetadata index, byte[] body) throws ClusterException {
-        String path = path(state.reread(index).name()) + BULK;
-        return bulks.compresses()
-                ? client.postOnceCompressed(path, body, bulks.auth())
-                : client.postOnce(path, body, bulks.auth());
+        return largeRequests.send(body.length, () -> {
+            String path = path(state.reread(index).name()) + BULK;
+            return bulks.compresses()
+                    ? client.postOnceCompressed(path, body, bulks.auth())
+                    : client.postOnce(path, body, bulks.auth());
+        });
+    }
+
+    LargeRequests largeRequests() {
+        return largeRequests;
     }
 
     public ClusterClient client() {

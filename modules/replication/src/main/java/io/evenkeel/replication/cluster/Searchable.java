@@ -30,13 +30,6 @@ public interface Searchable {
         return search(request, mayBeLarge).at("/hits/hits").valueStream().map(Searchable::hit).toList();
     }
 
-    /** Returns the sequence numbers of the first matching documents. It reads no stored field, so it is cheap. */
-    default List<Long> findSeqNos(Map<String, ?> query, int size) throws ClusterException {
-        var request = Map.of("query", query, "size", size, "sort", bySeqNo("asc"), "stored_fields", "_none_",
-                "track_total_hits", false);
-        return search(request, false).at("/hits/hits").valueStream().map(hit -> hit.at("/sort/0").asLong()).toList();
-    }
-
     /**
      * Returns a sort by sequence number. It sets {@code unmapped_type}, because an index that has never had a document
      * may have no mapping, and then lacks even this field.

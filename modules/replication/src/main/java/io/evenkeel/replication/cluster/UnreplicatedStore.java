@@ -97,8 +97,10 @@ public record UnreplicatedStore(ReplicatedCluster cluster) {
 
     private void send(List<Write> part, UnreplicatedWrite first) throws ClusterException {
         var request = new BulkRequest(part, Registry.UNREPLICATED, false);
-        var response =
-                cluster.client().send("POST", PATH + "/_bulk?pipeline=_none&refresh=true&timeout=10s", request.body());
+        byte[] body = request.body();
+        var response = cluster.largeRequests()
+                .send(body.length, () -> cluster.client()
+                        .send("POST", PATH + "/_bulk?pipeline=_none&refresh=true&timeout=10s", body));
         if (response.status() == 413 && part.size() == 1) {
             throw FailureCode.REWIND_IMPOSSIBLE
                     .exception("document " + first.id() + " of " + first.index() + " is too large to save: "

@@ -5,18 +5,12 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
-import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
-import io.evenkeel.elasticsearch.index.BatchSizer;
 import io.evenkeel.elasticsearch.index.Digester;
-import io.evenkeel.elasticsearch.index.DocumentId;
-import io.evenkeel.elasticsearch.index.MultiGet;
-import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -34,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +81,8 @@ public final class WriteRecovery {
     private final ReplicatedCluster active;
     private final ReplicatedCluster passive;
     private final Progress progress;
-    /** Caches how each index stores its documents, by index UUID. */
-    private final Map<String, Storage> storages = new HashMap<>();
+    /** The readers of both clusters, by index UUID. */
+    private final Map<String, CurrentDocuments> documentsByUuid = new HashMap<>();
 
     public WriteRecovery(ServiceId service, Selection selection, ReplicatedCluster active, ReplicatedCluster passive,
             Progress progress) {
@@ -131,12 +126,7 @@ public final class WriteRecovery {
      * The current versions of one document: in the cluster that did not save the write, and in the active cluster. Each
      * is null if that cluster does not have the document.
      */
-    private record Versions(@Nullable Hit inOther, @Nullable Hit inActive) {
-
-        int bytes() {
-            return (inOther == null ? 0 : inOther.bytes()) + (inActive == null ? 0 : inActive.bytes());
-        }
-    }
+    private record Versions(@Nullable Hit inOther, @Nullable Hit inActive) {}
 
     /**
      * Consecutive saved writes of one index that are processed with shared requests. A document appears at most once
@@ -147,7 +137,6 @@ public final class WriteRecovery {
         /** The cluster other than the one that saved these writes. */
         private final ReplicatedCluster other;
         private final Mode mode;
-        private final BatchSizer sizer = new BatchSizer(Math.min(BATCH_WRITES, active.client().batchSize()));
         private final Map<String, Saved> byId = new LinkedHashMap<>();
         private int bytes;
 
@@ -210,7 +199,7 @@ public final class WriteRecovery {
                 var versions = readFitting(open, requireNonNull(known), requireNonNull(index));
                 var part = open.subList(0, versions.size());
                 judged.addAll(judgeAndApply(part, versions, index,
-                        readStorage(active, index).digesterWith(readStorage(other, known))));
+                        documents(active, index).storage().digesterWith(documents(other, known).storage())));
                 part.clear();
             }
             return judged;
@@ -222,29 +211,14 @@ public final class WriteRecovery {
          */
         private List<Versions> readFitting(List<UnreplicatedWrite> writes, IndexMetadata known, IndexMetadata index)
                 throws ClusterException {
-            while (true) {
-                int size =
-                        Math.min(writes.size(), sizer.next(limit -> writes.subList(0, Math.min(limit, writes.size())),
-                                sample -> read(sample, known, index).stream().map(Versions::bytes).toList()));
-                try {
-                    var versions = read(writes.subList(0, size), known, index);
-                    sizer.record(versions.stream().map(Versions::bytes).toList());
-                    return versions;
-                } catch (UnreadableResponseException unreadable) {
-                    if (size == 1) {
-                        throw unreadable;
-                    }
-                    sizer.shrink();
-                }
-            }
-        }
-
-        private List<Versions> read(List<UnreplicatedWrite> writes, IndexMetadata known, IndexMetadata index)
-                throws ClusterException {
             var ids = writes.stream().map(UnreplicatedWrite::documentId).toList();
-            var inActive = get(active, index, ids);
-            var inOther = other.equals(active) ? inActive : get(other, known, ids);
-            return ids.stream().map(id -> new Versions(inOther.get(id), inActive.get(id))).toList();
+            var inActive = documents(active, index).readFirst(ids);
+            var inOther = other.equals(active)
+                    ? inActive
+                    : documents(other, known).readFirst(ids.subList(0, inActive.size()));
+            return IntStream.range(0, inOther.size())
+                    .mapToObj(i -> new Versions(inOther.get(i).orElse(null), inActive.get(i).orElse(null)))
+                    .toList();
         }
 
         private List<Judged> judgeAndApply(List<UnreplicatedWrite> writes, List<Versions> versions, IndexMetadata index,
@@ -345,22 +319,12 @@ public final class WriteRecovery {
         return judged;
     }
 
-    private Storage readStorage(ReplicatedCluster cluster, IndexMetadata index) throws ClusterException {
-        var storage = storages.get(index.uuid());
-        if (storage == null) {
-            storage = Storage.read(cluster.index(index.name()));
-            storages.put(index.uuid(), storage);
+    private CurrentDocuments documents(ReplicatedCluster cluster, IndexMetadata index) throws ClusterException {
+        var found = documentsByUuid.get(index.uuid());
+        if (found == null) {
+            found = new CurrentDocuments(cluster.index(index.name()));
+            documentsByUuid.put(index.uuid(), found);
         }
-        return storage;
-    }
-
-    /** Reads documents in real time, including their vectors. Documents that do not exist are omitted. */
-    private Map<DocumentId, Hit> get(ReplicatedCluster cluster, IndexMetadata index, List<DocumentId> ids)
-            throws ClusterException {
-        var hits = new HashMap<DocumentId, Hit>();
-        MultiGet.withSource(cluster.index(index.name()), readStorage(cluster, index))
-                .get(ids)
-                .forEach((id, found) -> hits.put(id, Searchable.hit(found)));
-        return hits;
+        return found;
     }
 }
