@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -70,37 +71,9 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                             .stream()
                             .mapToLong(ShardStats::documents)
                             .sum();
-            var step = rules.next(name, _ -> true);
-            Action action;
-            Failure failure = null;
-            try {
-                var caveats = step instanceof Step.Follow(var original, var copy)
-                        ? new RefusalCheck(clusters).predictExistingCopy(original, copy)
-                        : List.<Caveat>of();
-                action = check(clusters, rules, step);
-                if (mayResync.test(name) && caveats.stream().anyMatch(Caveat::needsResync)) {
-                    action = Action.RESYNC;
-                } else {
-                    caveats.forEach(caveat -> warnings.add(caveat.describe(name)));
-                }
-            } catch (ClusterException failed) {
-                failure = Failure.of(failed);
-                action = switch (failure.effect()) {
-                    case RETRY, YIELD, WAIT -> Action.WAIT;
-                    case REFUSE -> Action.REFUSE;
-                    case STOP -> source != null && mayResync.test(name) ? Action.RESYNC : Action.STOP;
-                };
-            }
-            if (action == Action.RESYNC && source != null) {
-                var refusal = new RefusalCheck(clusters).findForNewCopy(source);
-                if (refusal.isPresent()) {
-                    action = Action.REFUSE;
-                    failure = refusal.get().failure();
-                }
-            }
-            entries.put(Selection.label(name), new Entry(Selection.label(name), action, documents,
-                    action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure));
-            if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.RESYNC).contains(action)) {
+            var entry = readEntry(clusters, rules, name, documents, mayResync.test(name), warnings::add);
+            entries.put(entry.index(), entry);
+            if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.RESYNC).contains(entry.action())) {
                 copied.add(name);
             }
         }
@@ -110,6 +83,40 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
         excluded.removeAll(rules.names());
         return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), templates.copied(), templates.deleted(),
                 templates.problems(), warnings);
+    }
+
+    private static Entry readEntry(Clusters clusters, IndexRules rules, String name, long documents, boolean mayResync,
+            Consumer<String> warnings) throws ClusterException {
+        var source = rules.source().indices().get(name);
+        var step = rules.next(name, _ -> true);
+        Action action;
+        Failure failure = null;
+        try {
+            var caveats = step instanceof Step.Follow(var original, var copy)
+                    ? new RefusalCheck(clusters).predictExistingCopy(original, copy)
+                    : List.<Caveat>of();
+            action = check(clusters, rules, step);
+            if (mayResync && caveats.stream().anyMatch(Caveat::needsResync)) {
+                action = Action.RESYNC;
+            } else {
+                caveats.forEach(caveat -> warnings.accept(caveat.describe(name)));
+            }
+        } catch (ClusterException failed) {
+            failure = Failure.of(failed);
+            action = switch (failure.effect()) {
+                case RETRY, YIELD, WAIT -> Action.WAIT;
+                case REFUSE -> Action.REFUSE;
+                case STOP -> source != null && mayResync ? Action.RESYNC : Action.STOP;
+            };
+        }
+        if (action == Action.RESYNC && source != null) {
+            var refusal = new RefusalCheck(clusters).findForNewCopy(source);
+            if (refusal.isPresent()) {
+                return new Entry(Selection.label(name), Action.REFUSE, documents, List.of(), refusal.get().failure());
+            }
+        }
+        return new Entry(Selection.label(name), action, documents,
+                action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure);
     }
 
     private static Action check(Clusters clusters, IndexRules rules, Step step) throws ClusterException {
