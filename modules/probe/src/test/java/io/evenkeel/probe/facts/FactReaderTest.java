@@ -112,6 +112,20 @@ class FactReaderTest {
     }
 
     @Test
+    void theRoomOnALargeDiskDependsOnWhetherTheEngineCapsItsWatermark() {
+        String disks = """
+                {"nodes":{"A":{"name":"d1","roles":["data"],"fs":{"data":[
+                    {"total_in_bytes":%d,"available_in_bytes":%d}]}}}}""".formatted(4_000L << 30, 1_000L << 30);
+        node.facts(STATE.formatted(""), "{}", disks);
+
+        node.local(200, "{\"nodes\":{\"A\":{\"version\":\"3.5.0\"}}}");
+        assertThat(read().disks()).containsEntry("d1", new NodeDisk(3_000L << 30, 600L << 30));
+
+        node.local(200, "{\"nodes\":{\"A\":{\"version\":\"8.11.0\"}}}");
+        assertThat(read().disks()).containsEntry("d1", new NodeDisk(3_000L << 30, 850L << 30));
+    }
+
+    @Test
     void aShardWithoutAStartedCopyBelongsToItsLastNodeEvenIfThatHasLeft() {
         state("");
         assertThat(read().copies().lastOn()).doesNotContainKey("d9");

@@ -56,6 +56,12 @@ final class EffectiveSettingsTest {
     }
 
     @Test
+    void aPrivateSettingOfTheEngineIsNotCopied() {
+        assertThat(create(index(ELASTICSEARCH_9, "'mapping.pattern_text.disable_templating': 'true'", "{}"),
+                ELASTICSEARCH_9)).isEqualTo("{}");
+    }
+
+    @Test
     void anExistingCopyGetsWhatCanChangeAndNeedsAResyncForTheRest() {
         var source = index(ELASTICSEARCH_8, "'sparse': 'true'", VECTOR);
         var copy = index(ELASTICSEARCH_9, "", VECTOR);
