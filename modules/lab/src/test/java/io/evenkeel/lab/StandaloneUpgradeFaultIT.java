@@ -40,6 +40,8 @@ final class StandaloneUpgradeFaultIT {
         site.awaitAlert(AlertName.RECORDS_LOST, _ -> true);
         site.succeed("arm shop failover --reason protect");
         failOverWithAnUnreplicatedWrite();
+        Indices.call(site.standby.url(), "PUT", "/shop/_doc/external?version_type=external&version=1000", "{}");
+        patiently().until(() -> ids(site.primary).contains("external"));
         site.succeed("hold shop --reason upgrade");
         site.standby.kill9();
         var outage = awaitOutageOfTheStandby();
@@ -59,17 +61,21 @@ final class StandaloneUpgradeFaultIT {
         site.succeed("rewind recover shop --apply --create");
         patiently().until(() -> ids(site.primary).contains("unreplicated"));
         assertThat(Indices.call(site.standby.url(), "GET", "/shop/_source/unreplicated", "")).isEqualTo("{\"n\":1}");
-        assertThat(countWrites(site.primary)).as("only the recovered write was copied").isEqualTo(copied + 1);
+        patiently().until(
+                () -> Indices.call(site.primary.url(), "GET", "/shop/_doc/external", "").contains("\"_version\":1000"));
+        assertThat(countWrites(site.primary)).as("only the recovered write and a version were copied")
+                .isEqualTo(copied + 2);
+        patiently().until(() -> site.status().replications().getFirst().versioned().contains("shop"));
 
         assertThat(Indices.call(site.primary.url(), "GET", "/evenkeel-replication/_source/report-shop", ""))
                 .as("the released version must read what only this one writes")
-                .contains("\"names\"", "\"pendingAliases\"", "\"shortfalls\"");
+                .contains("\"names\"", "\"pendingAliases\"", "\"shortfalls\"", "\"versioned\"");
 
         restartWith(released);
 
         Indices.call(site.standby.url(), "PUT", "/shop/_doc/after-rollback", "{}");
         patiently().until(() -> ids(site.primary).contains("after-rollback"));
-        assertThat(countWrites(site.primary)).as("only the new write was copied").isEqualTo(copied + 2);
+        assertThat(countWrites(site.primary)).as("only the new write was copied").isEqualTo(copied + 3);
         assertOverridesAre(overrides);
         assertThat(pagesOf(outage)).hasSize(1);
         assertThat(site.aws.journal().calls("UpdateHealthCheck")).hasSize(1);

@@ -11,11 +11,13 @@ import io.evenkeel.replication.cluster.Parallel;
 import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.definition.CopyCloser;
 import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Step;
 import io.evenkeel.replication.shard.ShardCopy;
+import io.evenkeel.replication.shard.VersionChoice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,6 +28,7 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,7 @@ final class IndexCopy {
     private final String uuid;
     private final IndexDefinition definition;
     private final CopyCloser closing;
+    private final VersionChoice versions;
     private final List<ShardWorker> shards;
     /** The number of sequence numbers that the copy had used when replication last refreshed it. */
     private volatile long refreshedWrites;
@@ -61,14 +65,16 @@ final class IndexCopy {
     private volatile boolean isChangingSettings;
     private volatile Deadline nextCleanUp = Deadline.after(Duration.ZERO);
 
-    IndexCopy(Clusters clusters, IndexMetadata copy, CopyCloser closing, Duration pollInterval, Executor threads) {
+    IndexCopy(Clusters clusters, IndexMetadata copy, CopyCloser closing, VersionChoice versions, Duration pollInterval,
+            Executor threads) {
+        this.versions = versions;
         this.clusters = clusters;
         this.closing = closing;
         uuid = copy.uuid();
         definition = new IndexDefinition(clusters);
         shards = IntStream.range(0, copy.shards())
-                .mapToObj(number -> new ShardWorker(clusters, new ShardCopy(clusters, definition, copy, number), number,
-                        pollInterval, threads))
+                .mapToObj(number -> new ShardWorker(clusters,
+                        new ShardCopy(clusters, definition, copy, number, versions), number, pollInterval, threads))
                 .toList();
     }
 
@@ -271,10 +277,8 @@ final class IndexCopy {
     void startSearches(Step.Follow step) {
         if (!isChangingSettings && findStop().isEmpty()) {
             var refresh = new SharedRefresh(step.target());
-            shards.forEach(shard -> shard.startSearch(step, () -> {
-                requireNotStopped();
-                refresh.run(shard.number());
-            }));
+            shards.forEach(
+                    shard -> shard.startSearch(step, this::requireNotStopped, () -> refresh.run(shard.number())));
         }
     }
 
@@ -323,8 +327,37 @@ final class IndexCopy {
                 .collect(Collectors.toSet());
     }
 
-    boolean hasExternalVersions() {
-        return shards.stream().anyMatch(shard -> shard.copy().hasExternalVersions());
+    /** Returns whether documents may still lack their versions, and nothing keeps them from getting those. */
+    boolean awaitsVersions() {
+        return shards.stream()
+                .map(shard -> shard.copy().versions())
+                .anyMatch(each -> each.isPending() && each.findFailure().isEmpty());
+    }
+
+    /** Returns empty until the definition of the copy has been checked. */
+    Optional<List<Caveat>> findCaveats() {
+        var ofVersions = findWrongVersions().stream().map(problem -> new Caveat(problem, false));
+        return definition.caveats().map(known -> Stream.concat(known.stream(), ofVersions).toList());
+    }
+
+    /** Returns why documents have other versions than in the source. */
+    private Optional<String> findWrongVersions() {
+        if (!versions.keepsVersions()) {
+            return Optional.empty();
+        }
+        for (var shard : shards) {
+            var own = shard.copy().versions();
+            var failure = own.findFailure();
+            if (failure.isPresent()) {
+                return Optional.of("older documents still lack their versions: " + failure.get().message());
+            }
+            var id = own.findTooHigh();
+            if (id.isPresent()) {
+                return Optional.of("document " + id.get() + " has a higher version than in the source, because the"
+                        + " target has not accepted a change of index.gc_deletes");
+            }
+        }
+        return Optional.empty();
     }
 
     /**
@@ -351,6 +384,6 @@ final class IndexCopy {
                 shards.stream().mapToLong(ShardWorker::copiedWrites).sum(),
                 shards.stream().mapToLong(ShardWorker::sourceWrites).sum(), lags,
                 positions.stream().mapToLong(position -> position.rejected().size()).sum(),
-                examples.limit(IndexStatus.EXAMPLES).toList());
+                examples.limit(IndexStatus.EXAMPLES).toList(), versions.keepsVersions());
     }
 }

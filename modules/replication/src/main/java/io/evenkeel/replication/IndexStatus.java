@@ -60,11 +60,12 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
      * @param writes how many sequence numbers the source has used
      * @param rejected the number of documents that the target has rejected or that are unreadable
      * @param examples the reasons for a few of these rejections
+     * @param keepsVersions whether the copy gets the external versions of its source
      */
     public record Progress(long documents, long copiedWrites, long writes, List<ShardLag> shards, long rejected,
-            List<String> examples) {
+            List<String> examples, boolean keepsVersions) {
 
-        static final Progress NONE = new Progress(0, 0, 0, List.of(), 0, List.of());
+        static final Progress NONE = new Progress(0, 0, 0, List.of(), 0, List.of(), false);
 
         /** Returns the oldest {@link ShardLag#writesAsOf}, or null unless every shard has one. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)

@@ -19,6 +19,7 @@ import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.OldAliases;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
+import io.evenkeel.replication.shard.VersionChoice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -116,7 +117,8 @@ final class IndexWorker {
         if (step instanceof Step.Follow(var source, var target)) {
             var current = copy;
             if (current == null || !current.uuid().equals(target.uuid())) {
-                current = new IndexCopy(clusters, target, closing, settings.pace().pollInterval(), threads);
+                current = new IndexCopy(clusters, target, closing, new VersionChoice(settings.findKeepVersions(source)),
+                        settings.pace().pollInterval(), threads);
                 copy = current;
                 main.forgetFailures();
             }
@@ -196,20 +198,11 @@ final class IndexWorker {
     /** Returns the caveats of the copy, or empty if the index is being copied and they are not known yet. */
     Optional<List<Caveat>> findCaveats(Step step) {
         var followed = findCopy(step);
-        return followed == null ? Optional.of(List.of()) : followed.definition().caveats();
+        return followed == null ? Optional.of(List.of()) : followed.findCaveats();
     }
 
     private boolean needsResync(Step step) {
         return findCaveats(step).orElse(List.of()).stream().anyMatch(Caveat::needsResync);
-    }
-
-    Optional<String> findWarning() {
-        if (copy == null || !copy.hasExternalVersions()) {
-            return Optional.empty();
-        }
-        return Optional.of(name
-                + " has documents with external versions, which replication cannot copy. After a failover,"
-                + " a late write can overwrite a newer document, and after a failback, writes can fail with 409");
     }
 
     private Optional<Failure> findFailure(Step step) {
@@ -303,6 +296,9 @@ final class IndexWorker {
      * process started, or it cannot catch up without an operator.
      */
     boolean isSettled(Step step, IndexStatus status) {
+        if (status.follows() && !isKept && copy != null && copy.awaitsVersions()) {
+            return false;
+        }
         return switch (status.state()) {
             case SYNCING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince) && !(wasResyncDue && needsResync(step));
             case INCOMPLETE -> status.hasCaughtUpWith(aliasesSince) && !wasRunning && !mayResync;

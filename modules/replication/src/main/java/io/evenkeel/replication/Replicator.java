@@ -21,6 +21,7 @@ import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
+import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.OldAliases;
 import io.evenkeel.replication.rules.PendingAlias;
@@ -82,9 +83,16 @@ public final class Replicator implements AutoCloseable {
      *
      * @param resync patterns of the indices to resync if they are stopped or their definition differs
      * @param retention see {@link RetiredCopies}
+     * @param keepVersions by pattern, whether the copies get the versions of their sources. Replication decides for the
+     *     other patterns
      */
     public record Settings(Selection selection, List<String> resync, Pace pace, Map<String, Duration> retention,
-            Permit permit) {
+            Map<String, Boolean> keepVersions, Permit permit) {
+
+        @Nullable
+        Boolean findKeepVersions(IndexMetadata source) {
+            return selection.findPattern(source).map(keepVersions::get).orElse(null);
+        }
 
         /**
          * Returns whether replication was started with {@code evenkeel replicate} instead of by the pipeline. It must
@@ -388,9 +396,6 @@ public final class Replicator implements AutoCloseable {
             warnings.addAll(describeUnusedSettings(rules));
         }
         warnings.addAll(metadataSync.warnings());
-        for (var worker : workers.values()) {
-            worker.findWarning().ifPresent(warnings::add);
-        }
         for (String name : rules.findIgnored()) {
             warnings.add("the stored state lists " + name + ", which is outside the selection, so replication ignores"
                     + " it. If it is an old copy, delete it in the target, or select it by name."

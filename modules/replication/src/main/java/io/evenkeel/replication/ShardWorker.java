@@ -62,6 +62,7 @@ final class ShardWorker {
     private volatile @Nullable Failure unavailable;
     private int pollsUnavailable;
     private long sourceWrites;
+    private volatile boolean hasJustSearched;
     private volatile Deadline nextRetry = Deadline.after(Duration.ZERO);
     private volatile ConcurrencyLimits.Lane searchLane = ConcurrencyLimits.Lane.SEARCH;
 
@@ -227,20 +228,33 @@ final class ShardWorker {
     }
 
     /**
-     * Starts a delete search if one is due. Only the polling thread of the {@link Replicator} calls this method.
+     * Starts a delete search if one is due. It takes turns with the work on versions, which must not overlap with it.
+     * Only the polling thread of the {@link Replicator} calls this method.
      *
-     * @param prepare refreshes the copy of this shard, and throws if the index must no longer be written
+     * @param proceed throws if the index must no longer be written
+     * @param refresh refreshes the copy of this shard
      */
-    void startSearch(Step.Follow step, ConcurrencyLimits.Work prepare) {
-        if (needsSearchForDeletes()) {
+    void startSearch(Step.Follow step, ConcurrencyLimits.Work proceed, ConcurrencyLimits.Work refresh) {
+        if (search.isRunning()) {
+            return;
+        }
+        boolean needsVersions = isVerified && stats != null && copy.versions().isPending();
+        if (needsSearchForDeletes() && !(needsVersions && hasJustSearched)) {
             var began = copy.position().orElseThrow();
             search.start(() -> clusters.limits().run(searchLane, () -> {
                 var slow = Deadline.after(LONG_SEARCH);
-                prepare.run();
+                proceed.run();
+                refresh.run();
                 copy.searchForDeletes(step.source(), step.target(), began);
                 searchLane = slow.hasPassed() ? ConcurrencyLimits.Lane.LONG_SEARCH : ConcurrencyLimits.Lane.SEARCH;
+                hasJustSearched = true;
             }));
-        } else if (!search.isRunning()) {
+        } else if (needsVersions) {
+            search.start(() -> {
+                hasJustSearched = false;
+                copy.versions().run(step.source(), step.target(), proceed);
+            });
+        } else {
             search.forgetFailures();
         }
     }

@@ -151,18 +151,6 @@ final class ReplicateDefinitionsFaultIT extends ShopFixture {
         assertThat(index.progress().examples().getFirst()).contains("strict");
     }
 
-    @Test
-    @Tag("long")
-    @Tag("replication")
-    void externalVersionsCauseAWarning() {
-        shop.change(PRIMARY, "0=1 0=2 0=3 0=4");
-        assertThat(replication.catchUp().warnings()).isEmpty();
-
-        shop.call(PRIMARY, "PUT", "/@/_doc/1?version=1000&version_type=external", "{'price': 1}");
-
-        assertThat(replication.catchUp().warnings()).singleElement().asString().contains("external versions");
-    }
-
     /** A new version of an engine fails here until its new settings are added to the table. */
     @Test
     void theTableOfSettingsKnowsEverySettingOfTheEngine() {

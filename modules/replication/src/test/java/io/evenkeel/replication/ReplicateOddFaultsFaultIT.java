@@ -266,7 +266,7 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
                         new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
                                 Map.of(PRIMARY, new ReplicatedCluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
                                         new ReplicatedCluster(replication.connectAsSuperuser(STANDBY))),
-                                Map.of(), Pace.DEFAULT)) {
+                                Map.of(), Map.of(), Pace.DEFAULT)) {
             live.awaitStatus(ReplicationStatus::isSettled);
             var comparison = new CopyComparison(service,
                     () -> Optional.of(new CopyComparison.Running(PRIMARY, live.status(), (_, _) -> {})),

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Writes at random, and keeps its own ledger. Meanwhile it breaks the process, and then each cluster of three nodes.
@@ -96,14 +98,15 @@ final class ReplicateRandomFaultIT {
         return requireNonNull(nodes.get(cluster));
     }
 
-    @Test
-    void atTheEndNoDocumentDiffers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void atTheEndNoDocumentDiffers(boolean hasExternalVersions) throws Exception {
         BOTH.forEach(this::awaitGreen);
         // Without refreshes of its own, so that replication must refresh.
         shop.call(PRIMARY, "PUT", "/@",
                 "{'settings': {'number_of_shards': %d, 'refresh_interval': -1}, 'mappings': {'properties': {'parts': {'type': 'nested'}}}}"
                         .formatted(SHARDS));
-        var writer = new FutureTask<>(this::writeAtRandom, true);
+        var writer = new FutureTask<>(() -> writeAtRandom(hasExternalVersions), true);
         Thread.ofPlatform().daemon().start(writer);
         replicator = replication.start();
         replication.awaitFollowing();
@@ -126,6 +129,8 @@ final class ReplicateRandomFaultIT {
         assertThat(Shop.differences(ledger, shop.documents(PRIMARY, "@"))).isEmpty();
         assertThat(ledger).hasSizeGreaterThan(IDS / 4);
         replication.assertNeverStopped();
+        replication.keepVersions(hasExternalVersions);
+        replication.assertComparesEqual();
     }
 
     /** The long run of {@link ReplicateLagFaultIT}. Each shard has a replica. */
@@ -162,15 +167,17 @@ final class ReplicateRandomFaultIT {
         await().atMost(GREEN_WITHIN).until(() -> trial.countCompleteTimes() >= wanted || running.isDone());
     }
 
-    private void writeAtRandom() {
+    private void writeAtRandom(boolean hasExternalVersions) {
         var random = new Random(seed);
+        long offset = 0;
         while (!isDone) {
             var actions = new StringBuilder();
             for (int i = 0; i < 50; i++) {
                 int id = random.nextInt(IDS);
                 String routing = id % 5 == 0 ? "r" + id % 7 : null;
-                String address =
-                        "{'_id': '" + id + "'" + (routing == null ? "" : ", 'routing': '" + routing + "'") + "}}\n";
+                String address = "{'_id': '" + id + "'" + (routing == null ? "" : ", 'routing': '" + routing + "'")
+                        + (hasExternalVersions ? ", 'version_type': 'external_gte', 'version': " + offset++ : "")
+                        + "}}\n";
                 String key = id + (routing == null ? "" : "/" + routing);
                 if (random.nextInt(10) == 0) {
                     actions.append("{'delete': ").append(address);
@@ -186,9 +193,11 @@ final class ReplicateRandomFaultIT {
             await().pollInSameThread()
                     .atMost(GREEN_WITHIN)
                     .ignoreException(LabException.class)
-                    .until(() -> !shop.call(PRIMARY, "POST", "/@/_bulk", actions.toString())
-                            .path("errors")
-                            .asBoolean());
+                    .until(() -> shop.call(PRIMARY, "POST", "/@/_bulk", actions.toString())
+                            .path("items")
+                            .valueStream()
+                            .allMatch(
+                                    item -> item.findValue("error") == null || item.findPath("status").asInt() == 409));
             requests.incrementAndGet();
         }
     }

@@ -16,8 +16,8 @@ final class ReplicationStatusTest {
 
     private static Optional<Instant> oldestBeside(FailureCode waitsFor) {
         var following = new IndexStatus("open", IndexStatus.State.FOLLOWING,
-                new IndexStatus.Progress(1, 1, 1, List.of(new IndexStatus.ShardLag(0, NOW, NOW)), 0, List.of()), null,
-                List.of());
+                new IndexStatus.Progress(1, 1, 1, List.of(new IndexStatus.ShardLag(0, NOW, NOW)), 0, List.of(), false),
+                null, List.of());
         var waiting = new IndexStatus("waiting", IndexStatus.State.WAITING, IndexStatus.Progress.NONE,
                 waitsFor.because("test"), List.of());
         return new ReplicationStatus(NOW, List.of(following, waiting), List.of(), List.of(), List.of(), null, true)
@@ -33,8 +33,8 @@ final class ReplicationStatusTest {
 
     private static IndexStatus index(IndexStatus.State state) {
         var shards = List.of(new IndexStatus.ShardLag(0, NOW, NOW));
-        return new IndexStatus(state.name(), state, new IndexStatus.Progress(1, 1, 1, shards, 0, List.of()), null,
-                List.of());
+        return new IndexStatus(state.name(), state, new IndexStatus.Progress(1, 1, 1, shards, 0, List.of(), false),
+                null, List.of());
     }
 
     private static ReplicationStatus status(IndexStatus... indices) {

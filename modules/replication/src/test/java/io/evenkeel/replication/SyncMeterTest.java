@@ -14,8 +14,8 @@ final class SyncMeterTest {
     private final SyncMeter meter = new SyncMeter();
 
     private static IndexStatus index(IndexStatus.State state, long copied, long writes) {
-        return new IndexStatus("shop", state, new IndexStatus.Progress(0, copied, writes, List.of(), 0, List.of()),
-                null, List.of());
+        return new IndexStatus("shop", state,
+                new IndexStatus.Progress(0, copied, writes, List.of(), 0, List.of(), false), null, List.of());
     }
 
     private Optional<String> measure(int second, long documents, IndexStatus... indices) {

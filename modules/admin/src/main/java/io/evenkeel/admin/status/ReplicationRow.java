@@ -1,6 +1,8 @@
 package io.evenkeel.admin.status;
 
+import io.evenkeel.core.data.KnownReplication;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.SyncProgress;
 import io.evenkeel.core.whatif.DecisionSnapshot;
@@ -16,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  *     more
  * @param problem why replication is stopped or waiting; otherwise null
  * @param sync the progress of an initial sync or a rewind; null if none is measured
+ * @param versioned up to 20 of the indices whose copies get their external versions
  */
 public record ReplicationRow(String service, String cluster, ReplicationReading.State state, @Nullable Long seconds,
-        @Nullable Long unreplicated, @Nullable String problem, @Nullable SyncProgress sync) {
+        @Nullable Long unreplicated, @Nullable String problem, @Nullable SyncProgress sync, List<String> versioned) {
 
     static List<ReplicationRow> list(DecisionSnapshot decision) {
         return decision.policies()
@@ -45,6 +48,7 @@ public record ReplicationRow(String service, String cluster, ReplicationReading.
                         .map(Duration::toSeconds)
                         .orElse(null),
                 isCounted ? comparisons.countUnreplicated(service) : null, problem,
-                known.flatMap(each -> each.findSync(decision.asOf())).orElse(null));
+                known.flatMap(each -> each.findSync(decision.asOf())).orElse(null),
+                known.flatMap(KnownReplication::findIndices).map(CopiedIndices::versioned).orElse(List.of()));
     }
 }

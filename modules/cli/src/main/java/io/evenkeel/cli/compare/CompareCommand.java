@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.BatchSizeOption;
 import io.evenkeel.cli.IndexNames;
+import io.evenkeel.cli.KeepVersionsOption;
 import io.evenkeel.cli.OwnSettingsOptions;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -16,6 +17,7 @@ import io.evenkeel.server.writer.WriterSetup;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -62,6 +64,8 @@ public final class CompareCommand implements Callable<Integer> {
     @Mixin
     private BatchSizeOption batchSize = new BatchSizeOption();
     @Mixin
+    private KeepVersionsOption keepVersions = new KeepVersionsOption();
+    @Mixin
     private OwnSettingsOptions ownSettings = new OwnSettingsOptions();
     @Mixin
     private AuthOptions authOptions = new AuthOptions();
@@ -84,6 +88,8 @@ public final class CompareCommand implements Callable<Integer> {
                 "--batch-size needs two URLs. For a service, set writer.batchSize");
         options.require(hasUrls || !ownSettings.isGiven(),
                 "--setting, --standby-setting and --ignore-definition need two URLs. For a service, set indexSettings or ignoreDefinitions of its clusters");
+        options.require(hasUrls || !keepVersions.isGiven(),
+                "--keep-versions needs two URLs. For a service, set keepVersions of its entries");
         indices = IndexNames.parse(spec.commandLine(), "--index", indices);
     }
 
@@ -96,8 +102,8 @@ public final class CompareCommand implements Callable<Integer> {
             Function<ClusterId, PerClusterSettings> own =
                     id -> id.value().equals(primary.id()) ? ownSettings.primary() : ownSettings.standby();
             var definitions = clusters.compareDefinitions(names, own);
-            return CompareReport.of(clusters, definitions, clusters.findUncopied(own),
-                    compareDirectly(clusters, definitions, names, _ -> DEFAULT_MAX_LAG, progress));
+            return CompareReport.of(clusters, definitions, clusters.findUncopied(own), compareDirectly(clusters,
+                    definitions, names, _ -> DEFAULT_MAX_LAG, keepVersions.forAll(names), progress));
         }
     }
 
@@ -115,17 +121,20 @@ public final class CompareCommand implements Callable<Integer> {
             var definitions = clusters.compareDefinitions(names, id -> read.cluster(id).indexSettings());
             var rows = new ArrayList<>(new QueueComparison(read, progress).run(queued,
                     verifier -> QueueComparison.compare(verifier, isFull)));
-            rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag, progress));
+            rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag,
+                    read.writes().keepVersions().getOrDefault(service.id(), Map.of()), progress));
             return CompareReport.of(clusters, definitions,
                     clusters.findUncopied(id -> read.cluster(id).indexSettings()), rows);
         }
     }
 
     private List<CompareReport.Row> compareDirectly(ClusterPair clusters, DefinitionComparison.Result definitions,
-            List<String> names, Function<String, Duration> defaultLag, Progress progress) throws InterruptedException {
+            List<String> names, Function<String, Duration> defaultLag, Map<String, Boolean> versions, Progress progress)
+            throws InterruptedException {
         var matches = definitions.indices().stream().filter(match -> names.contains(match.asked())).toList();
         var compared = new DirectComparisons(clusters.names(),
-                name -> Objects.requireNonNullElse(maxLag, defaultLag.apply(name)), progress).compare(matches, isFull);
+                name -> Objects.requireNonNullElse(maxLag, defaultLag.apply(name)), versions, progress)
+                .compare(matches, isFull);
         var unmatched = definitions.unmatched()
                 .stream()
                 .filter(names::contains)

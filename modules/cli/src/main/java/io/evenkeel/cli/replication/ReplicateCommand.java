@@ -5,6 +5,7 @@ import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.BatchSizeOption;
 import io.evenkeel.cli.ConfigOption;
 import io.evenkeel.cli.IndexNames;
+import io.evenkeel.cli.KeepVersionsOption;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.cli.OwnSettingsOptions;
 import io.evenkeel.core.time.Durations;
@@ -111,6 +112,9 @@ public final class ReplicateCommand implements Callable<Integer> {
     private @Nullable Duration keepDeleted;
 
     @Mixin
+    private KeepVersionsOption keepVersions = new KeepVersionsOption();
+
+    @Mixin
     private OwnSettingsOptions ownSettings = new OwnSettingsOptions();
 
     @Mixin
@@ -163,7 +167,7 @@ public final class ReplicateCommand implements Callable<Integer> {
                 .map(index -> index.name());
         var selection = new Selection(selected, queued.collect(Collectors.toSet()));
         return new Replicator.Settings(selection, resynced, pace(), retention(selection),
-                new Permit.ByHand(allowsClose));
+                keepVersions.forAll(selection.patterns()), new Permit.ByHand(allowsClose));
     }
 
     private Pace pace() {

@@ -232,9 +232,13 @@ final class ReplicationDisplay {
                     Counts.exact(progress.rejected()), hasLag ? lag(progress.writesAsOf(), now) : "-",
                     hasLag ? lag(progress.deletesAsOf(), now) : "-");
         }
+        var versioned = status.indices()
+                .stream()
+                .filter(index -> index.progress().keepsVersions())
+                .map(index -> index.index() + " keeps its external versions");
         var kept = status.retired().stream().map(name -> "The target keeps the old copy " + name);
         print(status, status.indices().isEmpty() ? null : table,
-                Stream.of(findWaits(status).values().stream(), findings(status).stream(), kept)
+                Stream.of(findWaits(status).values().stream(), findings(status).stream(), versioned, kept)
                         .flatMap(lines -> lines));
         return switch (status.outcome()) {
             case CAUGHT_UP -> 0;

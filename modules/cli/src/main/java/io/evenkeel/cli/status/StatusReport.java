@@ -196,6 +196,13 @@ record StatusReport(PrintWriter out, FleetStatus status, Detail detail) {
             }
         }
         printTable(syncs);
+        var versions = new TextTable("EXTERNAL VERSIONS OF", "KEPT FOR");
+        for (var row : status.replications()) {
+            if (!row.versioned().isEmpty()) {
+                versions.row(row.service(), String.join(", ", row.versioned()));
+            }
+        }
+        printTable(versions);
     }
 
     private void printProgress() {

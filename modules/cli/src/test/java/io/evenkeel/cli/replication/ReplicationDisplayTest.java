@@ -38,7 +38,7 @@ final class ReplicationDisplayTest {
         var display = new ReplicationDisplay(command, new OutputOption(), List.of("shop*"), true);
 
         for (long second = 0; second < 10; second++) {
-            var progress = new IndexStatus.Progress(0, second * 1_000, 1_000_000, List.of(), 0, List.of());
+            var progress = new IndexStatus.Progress(0, second * 1_000, 1_000_000, List.of(), 0, List.of(), false);
             var index = new IndexStatus("shop", IndexStatus.State.SYNCING, progress, null, List.of());
             display.update(new ReplicationStatus(null, List.of(index), List.of(), List.of(), List.of(), null, false),
                     second * (1_000 + second), Instant.EPOCH.plusSeconds(second));

@@ -126,11 +126,14 @@ class StatusReportTest {
     @Test
     void anInitialSyncIsShownWithItsRateAndItsRemainingTime() {
         replications.add(new ReplicationRow("logs", "logs-b", ReplicationReading.State.COPYING, null, 0L, null,
-                new SyncProgress(42, 12_000, 180L)));
+                new SyncProgress(42, 12_000, 180L), List.of("logs-1", "logs-2")));
 
         assertThat(text()).contains("""
                 SYNC OF  INTO    PROGRESS
                 logs     logs-b  42 %, 12,000 documents/s, about 3 min left
+                """, """
+                EXTERNAL VERSIONS OF  KEPT FOR
+                logs                  logs-1, logs-2
                 """);
     }
 

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param worst at most {@value #LISTED} indices, worst first
  * @param total the number of all selected indices
+ * @param versioned at most {@value #LISTED} of the indices whose copies get their external versions
  */
-public record CopiedIndices(List<Index> worst, int total) {
+public record CopiedIndices(List<Index> worst, int total, @Nullable List<String> versioned) {
 
     public static final int LISTED = 20;
 
@@ -44,16 +45,26 @@ public record CopiedIndices(List<Index> worst, int total) {
 
     public CopiedIndices {
         worst = List.copyOf(worst);
+        versioned = versioned == null ? List.of() : versioned.stream().limit(LISTED).toList();
+    }
+
+    @Override
+    public List<String> versioned() {
+        return requireNonNull(versioned);
+    }
+
+    public CopiedIndices withVersioned(List<String> names) {
+        return new CopiedIndices(worst, total, names);
     }
 
     public static CopiedIndices of(List<Index> all) {
-        return new CopiedIndices(all.stream().sorted(WORST_FIRST).limit(LISTED).toList(), all.size());
+        return new CopiedIndices(all.stream().sorted(WORST_FIRST).limit(LISTED).toList(), all.size(), null);
     }
 
     CopiedIndices plus(Duration offset) {
         return new CopiedIndices(worst.stream()
                 .map(index -> new Index(index.name(), index.documents(), index.uncopied(),
                         index.completeAsOf() == null ? null : index.completeAsOf().plus(offset), index.flaw()))
-                .toList(), total);
+                .toList(), total, versioned);
     }
 }

@@ -85,6 +85,7 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
             // Use external_gte, so that a write with an equal version is applied. A write that bypasses the queue
             // increments the stored version by 1, which may be the version of the next queued record.
             case Write.Version(long number) -> ",\"version_type\":\"external_gte\",\"version\":" + number;
+            case Write.Newer(long number) -> ",\"version_type\":\"external\",\"version\":" + number;
             case Write.Unchanged(long seqNo, long term) -> ",\"if_seq_no\":" + seqNo + ",\"if_primary_term\":" + term;
             case Write.Absent _ -> "";
         };
@@ -185,7 +186,7 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
         if (!isConflict) {
             return new WriteOutcome.Applied();
         }
-        if (!(write.condition() instanceof Write.Version)) {
+        if (!write.isVersioned()) {
             return new WriteOutcome.Deferred(ClusterException.Kind.STALLED, "a document has changed since it was read");
         }
         var stored = STORED_VERSION.matcher(item.error());

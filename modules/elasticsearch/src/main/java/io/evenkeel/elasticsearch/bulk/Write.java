@@ -17,6 +17,9 @@ public record Write(String id, @Nullable String routing, byte @Nullable [] sourc
     /** The stored version must not be higher than this one. The document then gets this version. */
     public record Version(long number) implements Condition {}
 
+    /** The stored version must be lower than this one. The document then gets this version. */
+    public record Newer(long number) implements Condition {}
+
     /** No document with this id may exist. */
     public record Absent() implements Condition {}
 
@@ -25,6 +28,11 @@ public record Write(String id, @Nullable String routing, byte @Nullable [] sourc
 
     public Write(String id, byte @Nullable [] source, long version) {
         this(id, null, source, new Version(version));
+    }
+
+    /** Returns whether the write names a version. The engines accept no other condition together with one. */
+    public boolean isVersioned() {
+        return condition instanceof Version || condition instanceof Newer;
     }
 
     public int bytes() {

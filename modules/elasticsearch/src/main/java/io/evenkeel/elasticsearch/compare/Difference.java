@@ -36,6 +36,10 @@ public record Difference(DocumentId id, @Nullable StoredDocument left, @Nullable
         if (left == null || right == null) {
             return "document " + id + " is only in " + (left == null ? rightName : leftName);
         }
+        if (left.content() != null && right.content() != null && left.content().matches(right.content())) {
+            return "document " + id + " has version " + right.version() + " in " + rightName + ", but " + left.version()
+                    + " in " + leftName;
+        }
         return "document " + id + " has other content in " + rightName + " than in " + leftName;
     }
 }

@@ -2,6 +2,7 @@ package io.evenkeel.elasticsearch.compare;
 
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.compare.DirectComparison.Names;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Runs a {@link DirectComparison} for each of many indices. A failure of one index does not stop the others.
  *
  * @param maxLag returns the maximum lag for the name or pattern that matched an index
+ * @param keepVersions by that name or pattern without its exclusions, whether the versions must be equal. For the
+ *     others, they must be if they are external
  */
-public record DirectComparisons(Names names, Function<String, Duration> maxLag, Progress progress) {
+public record DirectComparisons(Names names, Function<String, Duration> maxLag, Map<String, Boolean> keepVersions,
+        Progress progress) {
 
     /**
      * How many indices are sampled before their differences are confirmed, so that they share one wait for writes in
@@ -70,6 +75,10 @@ public record DirectComparisons(Names names, Function<String, Duration> maxLag, 
                         .exception("both addresses lead to the same index. Name two different clusters");
             }
             var pair = IndexPair.read(target(primary, match), target(standby, match), IndexPair.UNKNOWN_ORIGIN);
+            var isKept = keepVersions.get(IndexPattern.parse(match.asked()).inclusion());
+            if (isKept == null ? pair.hasExternalVersions() : isKept) {
+                pair = pair.comparingVersions();
+            }
             var comparison = new DirectComparison(pair, names, maxLag.apply(match.asked()), progress);
             return isFull ? comparison::compareAll : comparison.sample();
         } catch (ClusterException failed) {

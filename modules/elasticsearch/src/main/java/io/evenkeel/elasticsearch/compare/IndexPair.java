@@ -2,11 +2,13 @@ package io.evenkeel.elasticsearch.compare;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.elasticsearch.index.StoredDocument;
+import io.evenkeel.elasticsearch.index.VersionSum;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * @param scope the query for the documents that both indices should have
  * @param origin maps a document version to the write that produced it, or to empty if versions do not show that. Two
  *     documents with the same origin are equal, even if an ingest pipeline has given them different content
+ * @param comparesVersions whether documents with different versions differ
  */
 public record IndexPair(DocumentReader left, DocumentReader right, Map<String, ?> scope,
-        LongFunction<OptionalLong> origin) {
+        LongFunction<OptionalLong> origin, boolean comparesVersions) {
 
     public static final LongFunction<OptionalLong> UNKNOWN_ORIGIN = _ -> OptionalLong.empty();
     /**
@@ -66,7 +69,31 @@ public record IndexPair(DocumentReader left, DocumentReader right, Map<String, ?
         var inRight = Storage.read(right);
         var digester = inLeft.digesterWith(inRight);
         return new IndexPair(new DocumentReader(left, inLeft, digester), new DocumentReader(right, inRight, digester),
-                DocumentReader.ALL, origin);
+                DocumentReader.ALL, origin, false);
+    }
+
+    public IndexPair comparingVersions() {
+        return new IndexPair(left, right, scope, origin, true);
+    }
+
+    /** Returns whether a sample of either index proves that an application sets its versions. */
+    boolean hasExternalVersions() throws ClusterException {
+        for (var side : List.of(left, right)) {
+            var drawn = side.draw(scope, SAMPLE_STEP);
+            var sum = new VersionSum();
+            side.getVersions(step(drawn, 0)).values().forEach(sum::add);
+            long writes = side.index()
+                    .readStats()
+                    .values()
+                    .stream()
+                    .flatMap(index -> index.primaries().values().stream())
+                    .mapToLong(shard -> shard.maxSeqNo() + 1)
+                    .sum();
+            if (writes > 0 && sum.provesExternal(writes, drawn.total())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public Sizes count() throws ClusterException {
@@ -129,6 +156,9 @@ public record IndexPair(DocumentReader left, DocumentReader right, Map<String, ?
         if (one == null || other == null) {
             return one == null && other == null;
         }
+        if (comparesVersions && one.version() != other.version()) {
+            return false;
+        }
         var ofOne = origin.apply(one.version());
         var ofOther = origin.apply(other.version());
         if (one.content() == null || other.content() == null) {
@@ -139,7 +169,8 @@ public record IndexPair(DocumentReader left, DocumentReader right, Map<String, ?
 
     /** Returns a fingerprint of the document. Two documents with the same fingerprint count as equal. */
     long fingerprint(StoredDocument document) {
+        long content = document.content() == null ? 0 : document.content().fingerprint();
         return origin.apply(document.version())
-                .orElse(document.content() == null ? 0 : document.content().fingerprint());
+                .orElse(comparesVersions ? content + Digester.mix(document.version()) : content);
     }
 }

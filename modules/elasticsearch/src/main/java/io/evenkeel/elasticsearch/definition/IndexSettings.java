@@ -58,7 +58,7 @@ public final class IndexSettings {
      * also covers all settings below it.
      */
     private static final Set<String> COPIED = names("""
-            number_of_shards routing_partition_size codec refresh_interval
+            number_of_shards routing_partition_size codec refresh_interval gc_deletes
             analyze composite_index dense_vector highlight mapping percolator query query_string slice
             knn.advanced knn.algo_param knn.disk
             max_adjacency_matrix_filters max_ngram_diff max_refresh_listeners max_shingle_diff max_slices_per_pit
@@ -89,7 +89,7 @@ public final class IndexSettings {
             use_time_series_doc_values_format_large_block_size
 
             aggregation auto_force_merge bloom_filter_for_id_field check_pending_flush fast_refresh fielddata
-            flush_after_merge force_memory_term_dictionary gc_deletes indexing.slowlog knn.memory_optimized_search
+            flush_after_merge force_memory_term_dictionary indexing.slowlog knn.memory_optimized_search
             knn.remote_index_build load_fixed_bitset_filters_eagerly mapper merge merge_on_flush
             optimize_auto_generated_id optimize_doc_id_lookup periodic_flush_interval queries.cache requests.cache
             search.concurrent search.concurrent_segment_search search.idle search.slowlog search.star_tree_index

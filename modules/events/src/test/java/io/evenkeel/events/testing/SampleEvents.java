@@ -307,10 +307,11 @@ public final class SampleEvents {
                                                 false, 7L),
                                                 new ReplicatedData.Flaw(ReplicatedData.Cause.CLOSED, "shop-2")),
                                         T0, new SyncProgress(42, 12_000, 180L),
-                                        new CopiedIndices(List.of(
-                                                new CopiedIndices.Index("shop-1", 900, 40, T0,
+                                        new CopiedIndices(
+                                                List.of(new CopiedIndices.Index("shop-1", 900, 40, T0,
                                                         ReplicatedData.Cause.REJECTED),
-                                                new CopiedIndices.Index("shop-2", 0, 0, null, null)), 30),
+                                                        new CopiedIndices.Index("shop-2", 0, 0, null, null)),
+                                                30, List.of("shop-1")),
                                         List.of(new ReplicatedData.Shortfall("shop", 31, 2_000, true))),
                                 T0),
                         ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer", T0),

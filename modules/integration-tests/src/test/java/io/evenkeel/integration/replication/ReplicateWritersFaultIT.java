@@ -142,7 +142,7 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
         return FOUR.stream()
                 .map(id -> new ReplicatedService(new DecisionPolicy.Service(id, PRIMARY, STANDBY),
                         Map.of(PRIMARY, new ReplicatedCluster(client), STANDBY, new ReplicatedCluster(client)),
-                        Map.of(), Pace.DEFAULT))
+                        Map.of(), Map.of(), Pace.DEFAULT))
                 .toList();
     }
 

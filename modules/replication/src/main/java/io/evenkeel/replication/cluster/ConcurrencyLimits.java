@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -65,6 +66,17 @@ public final class ConcurrencyLimits {
     /** Waits for a slot in the lane, and runs the work on the calling thread. */
     public void run(Lane lane, Work work) throws ClusterException, InterruptedException {
         permits(lane).acquire();
+        runInSlot(lane, work);
+    }
+
+    /** Runs the work only if the lane has a free slot, so that it delays no waiting work. */
+    public void runIfFree(Lane lane, Work work) throws ClusterException, InterruptedException {
+        if (permits(lane).tryAcquire(0, TimeUnit.SECONDS)) {
+            runInSlot(lane, work);
+        }
+    }
+
+    private void runInSlot(Lane lane, Work work) throws ClusterException, InterruptedException {
         try {
             requireRunning();
             work.run();

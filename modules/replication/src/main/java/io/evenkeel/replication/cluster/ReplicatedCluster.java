@@ -53,7 +53,8 @@ public final class ReplicatedCluster {
     private static final int LONGEST_PATH = 3_000;
 
     private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&" + WriteAttempts.OWN_FILTER
-            + ",error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error,items.*._seq_no";
+            + ",error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error,items.*._seq_no"
+            + ",items.*._version";
 
     private final ClusterClient client;
     private final ClusterStateReader state;

@@ -3,6 +3,7 @@ package io.evenkeel.replication.definition;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
@@ -34,6 +35,12 @@ public final class IndexDefinition {
     private record Followed(long sourceVersion, long targetVersion, ReadFormat format, List<String> differences,
             List<Caveat> caveats, List<String> pipelines, boolean hasLeftovers) {}
 
+    /** A request that changes documents of the copy. */
+    @FunctionalInterface
+    public interface Request<T> {
+        T send() throws ClusterException;
+    }
+
     private final Clusters clusters;
     private volatile @Nullable Followed followed;
 
@@ -53,6 +60,12 @@ public final class IndexDefinition {
     public boolean refreshesItself() {
         var last = followed;
         return last == null || last.format().refreshesItself();
+    }
+
+    /** Returns whether the source had a write block at the last {@link #follow}. */
+    public boolean isReadOnly() {
+        var last = followed;
+        return last != null && last.format().isReadOnly();
     }
 
     /**
@@ -162,14 +175,36 @@ public final class IndexDefinition {
         int maxHits = source == null
                 ? own.maxHits()
                 : Math.min(own.maxHits(), clusters.source().state().readDefinition(source).maxHits());
-        return new ReadFormat(own.inSource(), own.inTarget(), maxHits, own.digester(), own.refreshesItself());
+        return new ReadFormat(own.inSource(), own.inTarget(), maxHits, own.digester(), own.refreshesItself(),
+                own.isReadOnly());
     }
 
     private ReadFormat format(Definition definition, @Nullable IndexMetadata source, IndexMetadata copy)
             throws ClusterException {
         return new ReadFormat(source == null ? true : wholeSource(clusters.source(), source),
                 wholeSource(clusters.target(), copy), definition.maxHits(),
-                new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself());
+                new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself(),
+                definition.isReadOnly());
+    }
+
+    /**
+     * Sends a request while the copy forgets the version of a deleted document at once. If the target rejects that
+     * setting, the request is sent anyway. After a crash, {@link #follow} restores the setting.
+     */
+    public synchronized <T> T withoutTombstones(IndexMetadata copy, Request<T> request) throws ClusterException {
+        var changes = JsonNodeFactory.instance.objectNode().put("index.gc_deletes", "-1");
+        var undo = clusters.target().state().readDefinition(copy).undo(changes);
+        boolean isChanged = clusters.target()
+                .client()
+                .send("PUT", ReplicatedCluster.path(copy.name()) + "/_settings", changes.toString())
+                .isSuccess();
+        try {
+            return request.send();
+        } finally {
+            if (isChanged) {
+                change(copy, "settings", undo);
+            }
+        }
     }
 
     private void change(IndexMetadata copy, String part, JsonNode body) throws ClusterException {

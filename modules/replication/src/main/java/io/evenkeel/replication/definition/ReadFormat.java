@@ -9,5 +9,7 @@ import io.evenkeel.elasticsearch.index.Digester;
  * @param inTarget the value of {@code _source} for a search in the target
  * @param maxHits the maximum number of hits per search
  * @param refreshesItself whether automatic refresh is on
+ * @param isReadOnly whether the index has a write block, as during a planned switch
  */
-public record ReadFormat(Object inSource, Object inTarget, int maxHits, Digester digester, boolean refreshesItself) {}
+public record ReadFormat(Object inSource, Object inTarget, int maxHits, Digester digester, boolean refreshesItself,
+        boolean isReadOnly) {}

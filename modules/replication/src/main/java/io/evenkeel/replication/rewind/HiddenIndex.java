@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.MultiGet;
+import io.evenkeel.elasticsearch.index.VersionSum;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.PointInTime;
@@ -53,17 +54,20 @@ record HiddenIndex(Clusters clusters, ServiceId service, IndexMetadata index, lo
         var saved = new AtomicLong();
         for (int number = 0; number < index.shards(); number++) {
             var shard = PrimaryShard.read(clusters.target(), index, number);
+            var versions = new VersionSum();
             try (var view = new PointInTime(shard, format.maxHits(), clusters.limits())) {
                 view.read(SeqNoRange.above(-1), format.inTarget(), page -> {
                     proceed.run();
-                    saved.addAndGet(save(page, source, shard.number()));
+                    page.forEach(hit -> versions.add(hit.version()));
+                    saved.addAndGet(
+                            save(page, source, shard.number(), versions.provesExternal(page.getLast().seqNo() + 1, 0)));
                 });
             }
         }
         return saved.get() >= documents;
     }
 
-    private int save(List<Hit> page, IndexMetadata other, int shard) throws ClusterException {
+    private int save(List<Hit> page, IndexMetadata other, int shard, boolean keepsVersions) throws ClusterException {
         var present = MultiGet.withoutSource(clusters.source().index(other.name()))
                 .ignoringMissingRouting()
                 .get(page.stream().map(Hit::documentId).toList());
@@ -73,7 +77,7 @@ record HiddenIndex(Clusters clusters, ServiceId service, IndexMetadata index, lo
                 writes.put(UnreplicatedStore.key(index, shard, -1, hit),
                         new UnreplicatedWrite(service.value(), index.name(), Set.of(), hit.id(), hit.routing(),
                                 hit.source(), other.uuid(), null, !present.containsKey(hit.documentId()),
-                                clusters.clock().instant(), null));
+                                clusters.clock().instant(), null, keepsVersions ? hit.version() : null));
             }
         }
         new UnreplicatedStore(clusters.target()).save(writes);

@@ -197,7 +197,8 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
                     + " is too large to save, or is not JSON in UTF-8. Save a copy, then delete it in "
                     + clusters.target().client().name());
         }
-        if (other == null || !other.matches(hit.routing(), document, format.digester())) {
+        if (other == null || !other.matches(hit.routing(), document, format.digester())
+                || (keepsVersions() && hit.version() > other.version())) {
             writes.put(key(hit), describe(hit, document, other));
         }
     }
@@ -223,7 +224,11 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
                 : null;
         return new UnreplicatedWrite(service.value(), target.index().name(), target.index().aliases(), hit.id(),
                 hit.routing(), document, source == null ? null : source.index().uuid(), base, other == null,
-                clusters.clock().instant(), null);
+                clusters.clock().instant(), null, document != null && keepsVersions() ? hit.version() : null);
+    }
+
+    private boolean keepsVersions() {
+        return fork.position().versions() != null;
     }
 
     private String key(Hit hit) {

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * applies or discards them. Both clusters may hold saved writes.
  *
  * <p>
- * Each write is applied with a condition on the version that was compared, so it never overwrites a concurrent write of
- * an application. Not thread-safe.
+ * Each write is applied with a condition on the version that was compared, or with its external version. So it never
+ * overwrites a newer write of an application. Not thread-safe.
  */
 public final class WriteRecovery {
 
@@ -236,9 +236,7 @@ public final class WriteRecovery {
                 } else if (mode.applies(state)) {
                     due.add(new Judged(write, state, null));
                     requests.add(new Write(write.id(), write.routing(), write.source(),
-                            replaced == null
-                                    ? new Write.Absent()
-                                    : new Write.Unchanged(replaced.seqNo(), replaced.primaryTerm())));
+                            Hit.conditionToReplace(replaced, write.version())));
                 } else {
                     judged.add(new Judged(write, state, null));
                 }
@@ -304,9 +302,8 @@ public final class WriteRecovery {
         for (int i = 0; i < due.size(); i++) {
             var write = due.get(i).write();
             judged.add(switch (outcomes.get(i)) {
-                case WriteOutcome.Applied _,
-                        WriteOutcome.Outdated _ ->
-                    new Judged(write, UnreplicatedWrite.State.APPLIED, null);
+                case WriteOutcome.Applied _ -> new Judged(write, UnreplicatedWrite.State.APPLIED, null);
+                case WriteOutcome.Outdated _ -> conflict(write, CHANGED);
                 case WriteOutcome.Refused(String reason) -> new Judged(write, due.get(i).state(), reason);
                 case WriteOutcome.Deferred deferred -> {
                     if (response.body().path("items").path(i).findPath("status").asInt() != 409) {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,8 +47,9 @@ public record Claims(List<Batch> batches) {
         return batches.stream().flatMap(batch -> batch.claims().stream());
     }
 
+    /** Leaves out a known claim, unless the target could apply both writes. */
     public Claims plus(List<Claim> claims, Instant now) {
-        var known = stream().collect(Collectors.toSet());
+        var known = stream().filter(claim -> !claim.isRepeatable()).collect(Collectors.toSet());
         var added = new Batch(now, claims.stream().filter(claim -> !known.contains(claim)).toList());
         if (added.claims().isEmpty()) {
             return this;
@@ -59,17 +61,24 @@ public record Claims(List<Batch> batches) {
 
     /**
      * Drops the claims that can no longer be applied because their documents have new sequence numbers. A claim to
-     * create a document is kept, because it can succeed again once that document is deleted.
+     * create a document is kept, because it can succeed again once that document is deleted. So is a versioned claim,
+     * which then refers to the new state of its document.
+     *
+     * @param seqNos the new sequence numbers of the changed documents, without those that are deleted
      */
-    public Claims without(Predicate<Claim> isOutdated) {
+    public Claims after(Predicate<Claim> hasChanged, Map<String, Long> seqNos) {
         var kept = new ArrayList<Batch>();
         for (var batch : batches) {
-            var open = batch.claims()
-                    .stream()
-                    .filter(claim -> claim.replaces() == null || !isOutdated.test(claim))
-                    .toList();
+            var open = new ArrayList<Claim>();
+            for (var claim : batch.claims()) {
+                if (claim.versioned() != null && hasChanged.test(claim)) {
+                    open.add(new Claim(claim.id(), seqNos.get(claim.id()), claim.digest(), claim.versioned()));
+                } else if (claim.replaces() == null || !hasChanged.test(claim)) {
+                    open.add(claim);
+                }
+            }
             if (!open.isEmpty()) {
-                kept.add(new Batch(batch.at(), open));
+                kept.add(new Batch(batch.at(), List.copyOf(open)));
             }
         }
         return new Claims(List.copyOf(kept));

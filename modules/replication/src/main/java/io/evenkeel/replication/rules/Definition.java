@@ -89,6 +89,10 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
         return RefusalRules.findUncopyable(this);
     }
 
+    public boolean isReadOnly() {
+        return is("blocks.write", "true") || is("blocks.read_only", "true");
+    }
+
     public IndexVersion createdBy() {
         String created = value("version.created");
         return new IndexVersion(created == null ? 0 : Integer.parseInt(created));

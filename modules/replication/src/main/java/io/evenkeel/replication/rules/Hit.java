@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import java.util.Objects;
@@ -15,11 +16,20 @@ public record Hit(String id, @Nullable String routing, long seqNo, long primaryT
         byte @Nullable [] source) {
 
     /**
-     * Returns whether an application has set the version. An internal version counts the writes to a document, and each
-     * write uses a sequence number, so an internal version cannot exceed {@code seqNo + 1}.
+     * Returns the condition under which a write replaces a document, or creates it.
+     *
+     * @param existing null if the document does not exist
+     * @param version the version that the document should get; null if that does not matter. The write is conditional
+     *     on the sequence number wherever that yields this version, and if the existing version is higher
      */
-    public boolean hasExternalVersion() {
-        return version < 1 || version > seqNo + 1;
+    public static Write.Condition conditionToReplace(@Nullable Hit existing, @Nullable Long version) {
+        if (existing == null) {
+            return version == null || version == 1 ? new Write.Absent() : new Write.Newer(version);
+        }
+        if (version == null || version < existing.version() || version - 1 == existing.version()) {
+            return new Write.Unchanged(existing.seqNo(), existing.primaryTerm());
+        }
+        return version == existing.version() ? new Write.Version(version) : new Write.Newer(version);
     }
 
     /** Returns the approximate size of the id and the content, in bytes. */

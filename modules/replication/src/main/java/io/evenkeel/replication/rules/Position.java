@@ -7,6 +7,7 @@ import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * @param rewoundAt the sequence number of the source that replication must pass to complete the last rewind; null if
  *     there was no rewind
  * @param stopped why the shard is stopped until an operator decides; null while it may be copied
+ * @param versions null unless the copy gets the versions of its source
  */
 public record Position(Source source, Target target, Map<String, Rejected> rejected, List<DocumentId> outdated,
-        @Nullable Long rewoundAt, @Nullable Failure stopped) {
+        @Nullable Long rewoundAt, @Nullable Failure stopped, @Nullable KeptVersions versions) {
 
     /** Maximum number of rejected documents per shard. More suggest a mapping problem, so replication stops. */
     public static final int MAX_REJECTED = 10_000;
@@ -131,7 +133,7 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
 
     public static Position start(ShardStats source, long term, ShardStats target) {
         return new Position(Source.at(source.history(), term, -1), new Target(target.history(), -1, 0, Claims.NONE),
-                Map.of(), List.of(), null, null);
+                Map.of(), List.of(), null, null, null);
     }
 
     /**
@@ -211,7 +213,7 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     }
 
     public boolean needsRead(ShardStats inSource) {
-        return source.writtenUpTo() < inSource.checkpoint() || !outdated.isEmpty();
+        return source.writtenUpTo() < inSource.checkpoint() || !findDue().isEmpty();
     }
 
     public boolean mayLackDeletes() {
@@ -256,11 +258,23 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      */
     public Position applied(List<Claim> applied, Claims before, List<Claim> failed, Instant now) {
         var ids = applied.stream().map(Claim::id).collect(Collectors.toSet());
+        var seqNos = new HashMap<String, Long>();
+        for (int i = 0; i < applied.size(); i++) {
+            if (applied.get(i).digest() != null) {
+                seqNos.put(applied.get(i).id(), target.ownUpTo() + 1 + i);
+            }
+        }
         long growth = applied.stream()
                 .mapToLong(claim -> (claim.replaces() == null ? 1 : 0) - (claim.digest() == null ? 1 : 0))
                 .sum();
         return with(new Target(target.history(), target.ownUpTo() + applied.size(), target.documents() + growth,
-                before.without(claim -> ids.contains(claim.id())).withoutExpired(now).plus(failed, now)));
+                before.after(claim -> ids.contains(claim.id()), seqNos).withoutExpired(now).plus(failed, now)))
+                .verified(ids);
+    }
+
+    /** Returns the position in which these documents are {@linkplain KeptVersions#unverified unverified} too. */
+    public Position withUnverified(List<DocumentId> ids) {
+        return versions == null ? this : withVersions(versions.withUnverified(ids, source.highestCopied()));
     }
 
     public Position claiming(List<Claim> claims, Instant now) {
@@ -282,15 +296,31 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
             all.put(each.getKey(),
                     reasons++ < REASONS_KEPT ? each.getValue() : new Rejected(each.getValue().routing(), null));
         }
-        return new Position(source, target, all, outdated, rewoundAt, stopped);
+        return new Position(source, target, all, outdated, rewoundAt, stopped, versions).verified(refused.keySet());
     }
 
     /**
      * Returns the ids of the documents that may differ between source and target although copying has passed them:
-     * rejected documents, and those that a rewind has not replaced yet.
+     * rejected and unverified documents, and those that a rewind has not replaced yet.
      */
     public List<DocumentId> findDiffering() {
-        return Stream.concat(outdated.stream(), rejectedIds().stream()).distinct().toList();
+        return Stream.of(outdated, rejectedIds(), unverified()).flatMap(List::stream).distinct().toList();
+    }
+
+    public List<DocumentId> unverified() {
+        return versions == null ? List.of() : versions.unverified();
+    }
+
+    /** Returns the documents that must be copied again now, because the target may have something else. */
+    public List<DocumentId> findDue() {
+        return outdated.isEmpty() && versions != null && source.copiedUpTo() >= versions.dueAt()
+                ? versions.unverified()
+                : outdated;
+    }
+
+    /** Returns whether documents that were copied earlier may still lack their versions. */
+    public boolean lacksVersions() {
+        return versions != null && versions.checkedUpTo() != null;
     }
 
     public List<DocumentId> rejectedIds() {
@@ -308,7 +338,8 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      */
     public Position turned(long term) {
         return new Position(Source.at(target.history(), term, target.ownUpTo()),
-                new Target(source.history(), source.copiedUpTo(), 0, Claims.NONE), Map.of(), List.of(), null, REVERSED);
+                new Target(source.history(), source.copiedUpTo(), 0, Claims.NONE), Map.of(), List.of(), null, REVERSED,
+                reverseVersions());
     }
 
     /**
@@ -329,7 +360,12 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     public Position reversed(long term) {
         return new Position(Source.at(target.history(), term, target.ownUpTo()),
                 new Target(source.history(), source.completeUpTo(), target.documents(), Claims.NONE), Map.of(),
-                List.of(), null, null);
+                List.of(), null, null, reverseVersions());
+    }
+
+    /** The old source has its own versions, so none is left to copy. */
+    private @Nullable KeptVersions reverseVersions() {
+        return versions == null ? null : KeptVersions.COMPLETE;
     }
 
     /**
@@ -349,7 +385,8 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 : source;
         return new Position(from, new Target(target.history(), end, documents, target.claims()), rejected,
                 isTooMany(all.size()) ? List.of() : all,
-                Math.max(source.copiedUpTo(), Objects.requireNonNullElse(rewoundAt, -1L)), null).withWrittenUpTo(-1)
+                Math.max(source.copiedUpTo(), Objects.requireNonNullElse(rewoundAt, -1L)), null, versions)
+                .withWrittenUpTo(-1)
                 .needingSearchForDeletes();
     }
 
@@ -375,18 +412,27 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
     public Position replaced(Collection<DocumentId> ids) {
         var done = Set.copyOf(ids);
         return new Position(source, target, rejected, outdated.stream().filter(id -> !done.contains(id)).toList(),
-                rewoundAt, stopped);
+                rewoundAt, stopped, versions);
+    }
+
+    /** Returns the position in which these documents are no longer {@linkplain #unverified unverified}. */
+    public Position verified(Collection<String> ids) {
+        return versions == null ? this : withVersions(versions.verified(ids));
+    }
+
+    public Position withVersions(@Nullable KeptVersions next) {
+        return new Position(source, target, rejected, outdated, rewoundAt, stopped, next);
     }
 
     public Position stop(Failure failure) {
-        return new Position(source, target, rejected, outdated, rewoundAt, failure);
+        return new Position(source, target, rejected, outdated, rewoundAt, failure, versions);
     }
 
     private Position with(Source next) {
-        return new Position(next, target, rejected, outdated, rewoundAt, stopped);
+        return new Position(next, target, rejected, outdated, rewoundAt, stopped, versions);
     }
 
     public Position with(Target next) {
-        return new Position(source, next, rejected, outdated, rewoundAt, stopped);
+        return new Position(source, next, rejected, outdated, rewoundAt, stopped, versions);
     }
 }

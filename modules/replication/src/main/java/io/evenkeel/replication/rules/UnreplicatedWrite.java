@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
  *     document, or had changed it
  * @param wasAbsent whether the other cluster had no such document
  * @param note a description for operators if this entry is about a whole index; otherwise null
+ * @param version the external version of the document; null for a delete, and if the index has internal versions
  */
 @SuppressWarnings("ArrayRecordComponent") // They are never compared.
 public record UnreplicatedWrite(String service, String index, Set<String> aliases, String id, @Nullable String routing,
         @JsonProperty(required = true) byte @Nullable [] source, @Nullable String otherIndex,
-        Write.@Nullable Unchanged base, boolean wasAbsent, Instant savedAt, @Nullable String note) {
+        Write.@Nullable Unchanged base, boolean wasAbsent, Instant savedAt, @Nullable String note,
+        @Nullable Long version) {
 
     public UnreplicatedWrite {
         requireNonNull(service);
@@ -42,7 +44,8 @@ public record UnreplicatedWrite(String service, String index, Set<String> aliase
      * repeat such a change.
      */
     public static UnreplicatedWrite ofIndex(ServiceId service, String index, Instant now, String note) {
-        return new UnreplicatedWrite(service.value(), index, Set.of(), "*", null, null, null, null, true, now, note);
+        return new UnreplicatedWrite(service.value(), index, Set.of(), "*", null, null, null, null, true, now, note,
+                null);
     }
 
     /**
@@ -81,13 +84,14 @@ public record UnreplicatedWrite(String service, String index, Set<String> aliase
             }
             return wasAbsent && inOther == null ? State.MISSING : State.CONFLICT;
         }
-        if (inActive.matches(routing, source, digester)) {
+        boolean isUnchanged =
+                inOther != null && new Write.Unchanged(inOther.seqNo(), inOther.primaryTerm()).equals(base)
+                        && inActive.matches(inOther.routing(), inOther.source(), digester);
+        boolean lacksVersion = isUnchanged && version != null && inActive.version() < version;
+        if (inActive.matches(routing, source, digester) && !lacksVersion) {
             return State.APPLIED;
         }
-        if (inOther == null || !new Write.Unchanged(inOther.seqNo(), inOther.primaryTerm()).equals(base)) {
-            return State.CONFLICT;
-        }
-        return inActive.matches(inOther.routing(), inOther.source(), digester) ? State.PENDING : State.CONFLICT;
+        return isUnchanged ? State.PENDING : State.CONFLICT;
     }
 
     public DocumentId documentId() {
@@ -96,6 +100,6 @@ public record UnreplicatedWrite(String service, String index, Set<String> aliase
 
     public UnreplicatedWrite withSource(byte[] other) {
         return new UnreplicatedWrite(service, index, aliases, id, routing, other, otherIndex, base, wasAbsent, savedAt,
-                note);
+                note, version);
     }
 }

@@ -34,9 +34,10 @@ import java.util.function.Consumer;
  *
  * @param clusters by cluster id
  * @param retention see {@link RetiredCopies}
+ * @param keepVersions see {@link Replicator.Settings}
  */
 public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, ReplicatedCluster> clusters,
-        Map<String, Duration> retention, Pace pace) implements AutoCloseable {
+        Map<String, Duration> retention, Map<String, Boolean> keepVersions, Pace pace) implements AutoCloseable {
 
     public ServiceId id() {
         return service.id();
@@ -57,7 +58,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, R
 
     Replicator replicator(ClusterId active, Permit permit, InstantSource clock, Consumer<String> events) {
         return new Replicator(cluster(active), cluster(service.other(active)),
-                new Replicator.Settings(selection(), List.of(), pace, retention, permit), clock, events);
+                new Replicator.Settings(selection(), List.of(), pace, retention, keepVersions, permit), clock, events);
     }
 
     /**

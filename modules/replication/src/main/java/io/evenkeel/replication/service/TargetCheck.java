@@ -58,6 +58,10 @@ final class TargetCheck {
             return positions.values().stream().anyMatch(position -> position.isStoppedBy(code));
         }
 
+        boolean keepsVersions() {
+            return positions.values().stream().anyMatch(position -> position.versions() != null);
+        }
+
         boolean isClosed() {
             return index != null && !index.isOpen();
         }

@@ -170,8 +170,17 @@ final class TargetInventory {
         names.observe(source, copies, this::maxLag);
         return new ReplicatedData(now, ReportLimits.merge(lags.stream()),
                 ReportLimits.findWorst(flaws.stream(), this::findEntry), progressAt)
-                .withIndices(CopiedIndices.of(listed))
+                .withIndices(CopiedIndices.of(listed).withVersioned(findVersioned(copies)))
                 .withShortfalls(findShortfalls(copies, flaws, now));
+    }
+
+    private static List<String> findVersioned(Map<String, TargetCheck.Copy> copies) {
+        return copies.entrySet()
+                .stream()
+                .filter(copy -> copy.getValue().keepsVersions())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /** Leaves out an index whose flaw already says that it lacks its documents, and why. */

@@ -82,7 +82,7 @@ public final class CopyDamage {
             view.read(audit.replacedIds(), format.inTarget(), page -> {
                 for (var hit : page) {
                     if (hit.source() != null) {
-                        var _ = audit.accept(hit.id(), format.digester().digest(hit.source()).digest());
+                        var _ = audit.accept(hit.id(), hit.seqNo(), format.digester().digest(hit.source()).digest());
                     }
                 }
             });

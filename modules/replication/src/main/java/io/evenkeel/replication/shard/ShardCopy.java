@@ -3,6 +3,7 @@ package io.evenkeel.replication.shard;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.index.DocumentId;
+import io.evenkeel.elasticsearch.index.VersionSum;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.Pager;
@@ -11,6 +12,7 @@ import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.cluster.Searchable;
 import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.definition.ReadFormat;
 import io.evenkeel.replication.rules.DeleteSearch;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -86,6 +88,7 @@ public final class ShardCopy {
     private final IndexDefinition definition;
     private final int number;
     private final ShardWriter writer;
+    private final VersionSync versions;
     private final Pager pager;
     /**
      * The sequence numbers above the stored position that this process has already copied. The next pass reads them
@@ -101,19 +104,24 @@ public final class ShardCopy {
      * The last delete search, until its result is {@linkplain Position#searchedForDeletes recorded in the position}.
      */
     private volatile @Nullable FinishedSearch search;
-    private volatile boolean hasExternalVersions;
 
-    public ShardCopy(Clusters clusters, IndexDefinition definition, IndexMetadata copy, int number) {
+    public ShardCopy(Clusters clusters, IndexDefinition definition, IndexMetadata copy, int number,
+            VersionChoice choice) {
         this.clusters = clusters;
         this.definition = definition;
         this.number = number;
-        writer = new ShardWriter(clusters, copy.uuid(), number);
+        writer = new ShardWriter(new RemoteTargetShard.Positions(clusters.store(), copy.uuid(), number),
+                clusters.clock());
+        versions = new VersionSync(clusters, definition, number, writer, choice);
         pager = Pager.forDocuments(clusters.source());
     }
 
-    /** Returns whether this process has copied a document with an external version. */
-    public boolean hasExternalVersions() {
-        return hasExternalVersions;
+    public VersionSync versions() {
+        return versions;
+    }
+
+    private TargetShard remote(PrimaryShard target, ReadFormat format) {
+        return new RemoteTargetShard(target, definition, format, clusters.limits());
     }
 
     /** Returns the last known position, or empty before the first {@link #verify}. */
@@ -168,6 +176,7 @@ public final class ShardCopy {
                 requireHistories(PrimaryShard.read(clusters.source(), source.index(), number),
                         PrimaryShard.read(clusters.target(), target.index(), number));
             }
+            versions.followChoice();
         }
     }
 
@@ -186,7 +195,7 @@ public final class ShardCopy {
     /** Checks any unexplained writes in the target, and stops the shard if they come from another program. */
     public void audit(PrimaryShard source, PrimaryShard target) throws ClusterException, InterruptedException {
         if (target.stats().maxSeqNo() > writer.position().target().ownUpTo()) {
-            writer.audit(target.index(), definition.readFormat(source.index(), target.index()));
+            writer.audit(remote(target, definition.readFormat(source.index(), target.index())));
         }
     }
 
@@ -200,8 +209,13 @@ public final class ShardCopy {
         if (source.term() != writer.position().source().term()) {
             throw source.replaced();
         }
+        boolean readsAll = writer.position().source().copiedUpTo() < 0;
         new Pass(source, target, proceed).run();
         countFinishedSearch();
+        if (readsAll) {
+            versions.skipSample();
+        }
+        versions.sample(source, target);
     }
 
     /** One pass, which copies the documents above the stored position, page by page. */
@@ -212,6 +226,7 @@ public final class ShardCopy {
         private final ConcurrencyLimits.Work proceed;
         private final long checkpoint;
         private final ConcurrencyLimits.Lane lane;
+        private final VersionSum evidence = new VersionSum();
 
         /** The pages read so far contain all documents up to this sequence number. */
         private long readUpTo;
@@ -274,7 +289,7 @@ public final class ShardCopy {
         }
 
         private void write(Pager.Page page) throws ClusterException, InterruptedException {
-            hasExternalVersions |= page.hits().stream().anyMatch(Hit::hasExternalVersion);
+            versions.observe(evidence, page.hits(), checkpoint);
             // Skip only the leading documents that were already copied. Everything after the first new document is
             // written again, so that the target keeps the order of the source.
             var documents = page.hits().stream().dropWhile(hit -> copiedAhead.contains(hit.seqNo())).toList();
@@ -316,36 +331,40 @@ public final class ShardCopy {
 
         var parts = BulkRequest.split(documents, Hit::bytes);
         for (int part = 0; part < parts.size(); part++) {
-            writer.write(target, format, parts.get(part), List.of(),
+            writer.write(remote(target, format), parts.get(part), List.of(),
                     part == parts.size() - 1 ? advance : ShardWriter.Advance.NONE);
         }
-
     }
 
     /** Sends the rejected documents again. */
     public void retryRejected(PrimaryShard source, PrimaryShard target) throws ClusterException, InterruptedException {
-        sendAgain(source, target, writer.position().rejectedIds());
+        var _ = sendAgain(source, target, writer.position().rejectedIds());
     }
 
     /**
-     * Undoes the writes that a rewind has saved, by replacing them with the versions of the source. Refresh the source
-     * before this call.
+     * Undoes the writes that a rewind has saved, and those that may have come late, by replacing them with the versions
+     * of the source. Refresh the source before this call.
      */
     public void replaceOutdated(PrimaryShard source, PrimaryShard target)
             throws ClusterException, InterruptedException {
-        while (!writer.position().outdated().isEmpty()) {
-            var part = writer.position().outdated().stream().limit(IDS_AT_ONCE).toList();
-            sendAgain(source, target, part);
-            writer.update(position -> position.replaced(part));
+        while (!writer.position().findDue().isEmpty()) {
+            var part = writer.position().findDue().stream().limit(IDS_AT_ONCE).toList();
+            var sent = sendAgain(source, target, part);
+            // A write verifies its own document. Passes and delete searches take care of the others.
+            var others = part.stream().map(DocumentId::id).filter(id -> !sent.contains(id)).toList();
+            writer.update(position -> position.replaced(part).verified(others));
         }
     }
 
     /**
      * Copies the current version of these documents again, or deletes them if the source no longer has them. Documents
      * that changed after the stored position are left to {@link #copy}.
+     *
+     * @return the ids of the documents that were copied
      */
-    private void sendAgain(PrimaryShard source, PrimaryShard target, List<DocumentId> ids)
+    private Set<String> sendAgain(PrimaryShard source, PrimaryShard target, List<DocumentId> ids)
             throws ClusterException, InterruptedException {
+        var sent = new HashSet<String>();
         for (var part : ids.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
             clusters.limits().run(ConcurrencyLimits.Lane.FOLLOW, () -> {
                 deleteIfGone(source, target, part);
@@ -353,10 +372,14 @@ public final class ShardCopy {
                 Pager.forDocuments(clusters.source())
                         .visit(source, Searchable.query(part.stream().map(DocumentId::id).toList()),
                                 SeqNoRange.upTo(writer.position().source().copiedUpTo()), format.maxHits(),
-                                format.inSource(), page -> writeDurable(source, target, ConcurrencyLimits.Lane.FOLLOW,
-                                        page, ShardWriter.Advance.NONE));
+                                format.inSource(), page -> {
+                                    writeDurable(source, target, ConcurrencyLimits.Lane.FOLLOW, page,
+                                            ShardWriter.Advance.NONE);
+                                    page.forEach(hit -> sent.add(hit.id()));
+                                });
             });
         }
+        return sent;
     }
 
     /**
@@ -368,7 +391,8 @@ public final class ShardCopy {
             return false;
         }
         var position = position();
-        return position.isPresent() && position.get().mayLackDeletes() && position.get().outdated().isEmpty();
+        return position.isPresent() && position.get().mayLackDeletes() && position.get().outdated().isEmpty()
+                && position.get().unverified().isEmpty();
     }
 
     /**
@@ -429,8 +453,8 @@ public final class ShardCopy {
             var existing = source.get(ids, definition.follow(source.index(), target.index()).maxHits());
             var gone = ids.stream().filter(id -> !existing.containsKey(id.id())).toList();
             if (!gone.isEmpty()) {
-                writer.write(target, definition.follow(source.awaitDurable().index(), target.index()), List.of(), gone,
-                        ShardWriter.Advance.NONE);
+                writer.write(remote(target, definition.follow(source.awaitDurable().index(), target.index())),
+                        List.of(), gone, ShardWriter.Advance.NONE);
             }
         }
     }

@@ -1,27 +1,24 @@
 package io.evenkeel.replication.shard;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.elasticsearch.index.DocumentId;
-import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.replication.cluster.PointInTime;
-import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.cluster.StateStore;
-import io.evenkeel.replication.definition.ReadFormat;
 import io.evenkeel.replication.rules.Claim;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.ForeignWriteAudit;
 import io.evenkeel.replication.rules.Hit;
-import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
-import io.evenkeel.replication.rules.SeqNoRange;
+import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * {@code ownUpTo}.
  * <li>Store a {@link Claim} for each write in the position. This update is conditional, so it fails if another process
  * or a rewind has changed the position.
- * <li>Send the bulk request once. Each write is either a create, or conditional on the sequence number from step 1.
+ * <li>Send the bulk request once. Each write is a create, is conditional on the sequence number from step 1, or names
+ * the external version of its document.
  * <li>Check that the writes received exactly the next sequence numbers of the shard. If there is a gap, run a
  * {@link ForeignWriteAudit}.
  * <li>Store the advanced position, again conditionally.
@@ -46,7 +44,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * No lease is needed. A process that stalls before step 2 cannot send its batch once another process has taken over. A
  * process that stalls after step 2 cannot overwrite a newer write, because the conditions of its writes no longer hold.
- * It can still re-create a document that has been deleted since, so every audit schedules another delete search.
+ * It can still re-create a document that has been deleted since, so every audit schedules another delete search. A late
+ * versioned write can also replace a document whose version has not risen, so the audit has it copied again.
  */
 final class ShardWriter {
 
@@ -59,9 +58,8 @@ final class ShardWriter {
         Position apply(Position position) throws ClusterException;
     }
 
-    private final Clusters clusters;
-    private final String copyUuid;
-    private final int number;
+    private final TargetShard.PositionStore positions;
+    private final InstantSource clock;
     private volatile StateStore.@Nullable Stored<Position> stored;
     private volatile boolean mayBeOutdated = true;
     /**
@@ -74,11 +72,16 @@ final class ShardWriter {
      * documents that look new.
      */
     private boolean expectsRepeats;
+    private volatile @Nullable String tooHigh;
 
-    ShardWriter(Clusters clusters, String copyUuid, int number) {
-        this.clusters = clusters;
-        this.copyUuid = copyUuid;
-        this.number = number;
+    ShardWriter(TargetShard.PositionStore positions, InstantSource clock) {
+        this.positions = positions;
+        this.clock = clock;
+    }
+
+    /** Returns the id of a document whose version this process could not lower at its last attempt. */
+    Optional<String> findTooHigh() {
+        return Optional.ofNullable(tooHigh);
     }
 
     /** Returns the last known position, or empty before the first {@link #load}. */
@@ -107,7 +110,7 @@ final class ShardWriter {
      */
     synchronized boolean load() throws ClusterException {
         var known = stored;
-        var found = clusters.store().readPosition(copyUuid, number, known);
+        var found = positions.read(known);
         var own = unconfirmed;
         stored = found;
         unconfirmed = null;
@@ -136,7 +139,7 @@ final class ShardWriter {
     synchronized void store(Position next) throws ClusterException {
         mayBeOutdated = true;
         unconfirmed = next;
-        var written = clusters.store().writePosition(copyUuid, number, next, stored);
+        var written = positions.write(next, stored);
         unconfirmed = null;
         if (written == null) {
             throw takenOver();
@@ -161,13 +164,13 @@ final class ShardWriter {
      *     rejected
      * @param deletes the documents that the source no longer has
      */
-    synchronized void write(PrimaryShard target, ReadFormat format, List<Hit> documents, List<DocumentId> deletes,
-            Advance advance) throws ClusterException, InterruptedException {
+    synchronized void write(TargetShard target, List<Hit> documents, List<DocumentId> deletes, Advance advance)
+            throws ClusterException, InterruptedException {
         requireNotStopped();
         var batch = new Batch(position(), documents, deletes);
-        var existing = target.get(batch.toLookUp(expectsRepeats), format.maxHits());
+        var existing = target.get(batch.toLookUp(expectsRepeats));
         var writes = batch.writes(existing);
-        var sent = writes.isEmpty() ? new Sent(position(), List.of()) : send(target, format, writes);
+        var sent = writes.isEmpty() ? new Sent(position(), List.of()) : send(target, writes, existing);
         var deferred = sent.findDeferred();
         expectsRepeats = deferred.isPresent()
                 || (expectsRepeats && documents.stream().allMatch(hit -> existing.containsKey(hit.id())));
@@ -175,10 +178,20 @@ final class ShardWriter {
             store(sent.position());
             throw deferred.get().exception();
         }
-        var rejected = batch.rejected(writes, sent.outcomes());
-        var next = sent.position().withRejected(batch.ids(), rejected);
+        var rejected = batch.rejected(writes, sent.results());
+        var written = sent.position();
+        var higher = batch.findTooHigh(writes, sent.results());
+        if (!higher.isEmpty()) {
+            store(written.withUnverified(higher.stream().map(Hit::documentId).toList()));
+            // Each document is sent twice.
+            for (var part : BulkRequest.split(higher, hit -> 2 * hit.bytes())) {
+                rejected.putAll(lowerVersions(target, part));
+            }
+            written = position();
+        }
+        var next = written.withRejected(batch.ids(), rejected);
         if (next.rejected().size() > Position.MAX_REJECTED) {
-            store(sent.position());
+            store(written);
             throw FailureCode.TOO_MANY_REJECTED.exception("more than " + Counts.exact(Position.MAX_REJECTED)
                     + " documents of one shard are rejected: " + rejected.values().iterator().next().reason()
                     + ". Remove that cause, and replication continues");
@@ -191,11 +204,11 @@ final class ShardWriter {
      *
      * @param position the position that accounts for the applied writes. It is not stored yet
      */
-    private record Sent(Position position, List<WriteOutcome> outcomes) {
+    private record Sent(Position position, List<TargetShard.Result> results) {
 
         Optional<WriteOutcome.Deferred> findDeferred() {
-            for (var outcome : outcomes) {
-                if (outcome instanceof WriteOutcome.Deferred deferred) {
+            for (var result : results) {
+                if (result.outcome() instanceof WriteOutcome.Deferred deferred) {
                     return Optional.of(deferred);
                 }
             }
@@ -203,79 +216,120 @@ final class ShardWriter {
         }
     }
 
-    private Sent send(PrimaryShard target, ReadFormat format, List<Write> writes)
+    private Sent send(TargetShard target, List<Write> writes, Map<String, Hit> existing)
             throws ClusterException, InterruptedException {
-        var now = clusters.clock().instant();
         var before = position().target();
-        var claims = writes.stream().map(write -> Batch.claim(write, format.digester())).toList();
-        var request = new BulkRequest(writes, target.index().name(), false);
-        byte[] body = request.body();
-        store(position().claiming(claims, now));
-        var response = clusters.target().bulk(target.index(), body);
-        var outcomes = request.evaluate(response);
+        var claims = claim(target, writes, existing);
+        var results = target.write(writes);
         var applied = new ArrayList<Claim>();
         var failed = new ArrayList<Claim>();
         for (int i = 0; i < writes.size(); i++) {
-            if (outcomes.get(i).isTaken()) {
-                applied.add(claims.get(i));
-            } else {
-                failed.add(claims.get(i));
+            (results.get(i).isApplied() ? applied : failed).add(claims.get(i));
+        }
+        long last = results.stream().mapToLong(TargetShard.Result::seqNo).reduce(before.ownUpTo(), Math::max);
+        if (last != before.ownUpTo() + applied.size()) {
+            return new Sent(audit(target, claims, results), results);
+        }
+        return new Sent(position().applied(applied, before.claims(), failed, clock.instant()), results);
+    }
+
+    private List<Claim> claim(TargetShard target, List<Write> writes, Map<String, Hit> existing)
+            throws ClusterException {
+        var claims = writes.stream().map(write -> Batch.claim(write, existing.get(write.id()), target)).toList();
+        store(position().claiming(claims, clock.instant()));
+        return claims;
+    }
+
+    /** Gives documents the lower versions of the source, and returns those that the target has rejected. */
+    private Map<String, Position.Rejected> lowerVersions(TargetShard target, List<Hit> documents)
+            throws ClusterException, InterruptedException {
+        var existing = target.get(documents.stream().map(Hit::documentId).toList());
+        // The higher version may be that of a foreign write or delete.
+        if (target.readEnd() != position().target().ownUpTo()) {
+            throw Batch.unchecked();
+        }
+        var writes = documents.stream().flatMap(hit -> Batch.lowering(hit, existing.get(hit.id())).stream()).toList();
+        var claims = claim(target, writes, existing);
+        var results = target.writeWithoutTombstones(writes);
+        store(audit(target, claims, results));
+        var rejected = new Batch(position(), documents, List.of()).rejected(writes, results);
+        var written = new HashMap<String, Long>();
+        for (int i = 0; i < writes.size(); i++) {
+            if (writes.get(i).source() != null && results.get(i).isApplied()) {
+                written.put(writes.get(i).id(), results.get(i).version());
             }
         }
-        clusters.target().counters().countBulk(applied.size(), body.length);
-        long last = response.body()
-                .findValues("_seq_no")
-                .stream()
-                .mapToLong(JsonNode::asLong)
-                .max()
-                .orElse(before.ownUpTo());
-        if (last != before.ownUpTo() + applied.size()) {
-            return new Sent(audit(target.index(), format, applied), outcomes);
+        tooHigh = null;
+        for (var hit : documents) {
+            var version = written.get(hit.id());
+            if (version == null && !rejected.containsKey(hit.id())) {
+                throw FailureCode.TRANSIENT.exception("the target has not taken document " + hit.id() + " again");
+            }
+            if (version != null && version != hit.version()) {
+                tooHigh = hit.id();
+            }
         }
-        return new Sent(position().applied(applied, before.claims(), failed, now), outcomes);
+        return rejected;
     }
 
     /**
      * Accounts for the sequence numbers that the target has used since the position was stored. Stops the shard if a
      * foreign write is among them.
      */
-    synchronized void audit(IndexMetadata copy, ReadFormat format) throws ClusterException, InterruptedException {
-        store(audit(copy, format, List.of()));
+    synchronized void audit(TargetShard target) throws ClusterException, InterruptedException {
+        store(audit(target, List.of(), List.of()));
     }
 
     /**
      * Checks that all unverified changes in the target shard come from replication, and returns the updated position.
      * Stops replicating the shard if another program has written or deleted documents.
      *
-     * @param applied the claims of the writes that the target has just acknowledged
+     * @param sent the claims of the request that the target has just answered
+     * @param results one for each of those claims
      */
-    private Position audit(IndexMetadata copy, ReadFormat format, List<Claim> applied)
+    private Position audit(TargetShard target, List<Claim> sent, List<TargetShard.Result> results)
             throws ClusterException, InterruptedException {
         var before = position().target();
-        var target = PrimaryShard.read(clusters.target(), copy, number).awaitDurable();
-        long end = target.stats().maxSeqNo();
         var audit = new ForeignWriteAudit(before);
-        target.refresh();
-        try (var view = new PointInTime(target, format.maxHits(), clusters.limits())) {
-            view.read(SeqNoRange.above(before.ownUpTo()), format.inTarget(), page -> {
+        try (var view = target.open()) {
+            view.readAbove(before.ownUpTo(), page -> {
                 for (var hit : page) {
-                    if (hit.source() == null
-                            || !audit.accept(hit.id(), format.digester().digest(hit.source()).digest())) {
+                    if (hit.source() == null || !audit.accept(hit.id(), hit.seqNo(), target.digest(hit.source()))) {
                         throw stop(FailureCode.FOREIGN_WRITE
                                 .because("another program has written document " + hit.id() + " in the target"));
                     }
                 }
             });
-            var proved = audit.conclude(view.countUpTo(before.ownUpTo()), view.lookUp(audit.replacedIds()), end);
-            boolean isQuiet = target.awaitDurable().stats().maxSeqNo() == end;
-            if (proved.isEmpty()
-                    || applied.stream().anyMatch(claim -> claim.digest() != null && !audit.hasSeen(claim.id()))) {
+            var seqNos = view.lookUp(audit.replacedIds());
+            var proved = audit.conclude(view.countUpTo(before.ownUpTo()), seqNos, view.end());
+            boolean isQuiet = view.isCurrent();
+            var failed = new HashSet<>(position().rejected().keySet());
+            var verified = new HashSet<String>();
+            boolean isLost = proved.isEmpty();
+            for (int i = 0; i < sent.size(); i++) {
+                String id = sent.get(i).id();
+                var result = results.get(i);
+                isLost |= result.isApplied() && sent.get(i).digest() != null && !audit.hasSeen(id);
+                if (!result.outcome().isTaken()) {
+                    failed.add(id);
+                } else if (audit.hasSeen(id, result.seqNo())) {
+                    verified.add(id);
+                }
+            }
+            if (isLost) {
                 throw stop(FailureCode.FOREIGN_WRITE.because("another program has deleted documents in the target"));
             }
             if (!isQuiet) {
                 throw FailureCode.TRANSIENT.exception("the target is still applying earlier writes");
             }
-            return position().with(proved.get()).needingSearchForDeletes();
+            if (!audit.explainsAll(seqNos, view.end(), failed, view.term())) {
+                throw stop(FailureCode.FOREIGN_WRITE.because(
+                        "another program has written in the target, and a newer version has replaced that write"));
+            }
+            return position().with(proved.orElseThrow())
+                    .needingSearchForDeletes()
+                    .withUnverified(audit.findUnverified(seqNos))
+                    .verified(verified);
         }
     }
 }

@@ -33,9 +33,11 @@ final class StoredJsonTest {
             """
                     {"source": {"history": "a", "term": 1, "copiedUpTo": 9, "highestCopied": 9, "writtenUpTo": 9, "deletedUpTo": 8 MORE},
                      "target": {"history": "b", "ownUpTo": 9, "documents": 10, "claims": {"batches": [
-                       {"at": "2027-01-01T00:00:00Z", "claims": [{"id": "1", "replaces": 3, "digest": 42 MORE}] MORE}] MORE} MORE},
+                       {"at": "2027-01-01T00:00:00Z", "claims": [{"id": "1", "replaces": 3, "digest": 42,
+                       "versioned": {"routing": "r", "term": 1, "isRepeatable": false MORE} MORE}] MORE}] MORE} MORE},
                      "rejected": {"2": {"routing": null, "reason": "too large" MORE}},
                      "outdated": [{"id": "3", "routing": "r" MORE}], "rewoundAt": null,
+                     "versions": {"checkedUpTo": 4, "dueAt": 9, "unverified": [{"id": "4", "routing": null MORE}] MORE},
                      "stopped": {"code": "FOREIGN_WRITE", "message": "any text" MORE} MORE}""",
             "registry", """
                     {"links": {"shop-2": LINK}, "definitions": {"templates.shop": [1]}, "retired": [
@@ -52,7 +54,7 @@ final class StoredJsonTest {
                      "pendingAliases": [{"alias": "live", "indices": {"shop": {"uuid": "s", "definition": "{}", "seqNos": [8] MORE}} MORE}] MORE},
                      "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
                      "sync": {"percent": 42, "documentsPerSecond": 900, "remainingSeconds": 60 MORE},
-                     "indices": {"total": 1, "worst": [{"name": "shop", "documents": 9, "uncopied": 3,
+                     "indices": {"total": 1, "versioned": ["shop"], "worst": [{"name": "shop", "documents": 9, "uncopied": 3,
                      "completeAsOf": "2027-01-01T00:00:00Z", "flaw": "DIFFERS" MORE}] MORE},
                      "lags": [{"entry": "shop*", "name": "shop", "hasAlias": true, "writesAsOf": "2027-01-01T00:00:00Z",
                      "deletesAsOf": "2027-01-01T00:00:00Z", "uncopied": 3, "activity": {"lastWriteAt": null, "failedReads": null,
@@ -60,9 +62,10 @@ final class StoredJsonTest {
                      "shortfalls": [{"name": "live", "found": 1, "expected": 9, "hasAlias": true MORE}],
                      "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9, "hasAlias": true, "undeleted": 2 MORE}] MORE} MORE}""",
             "owners", """
-                    {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated", """
+                    {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated",
+            """
                     {"service": "search", "index": "shop", "aliases": [], "id": "1", "routing": null, "source": "e30=",
-                     "otherIndex": "u", "base": {"seqNo": 1, "primaryTerm": 1 MORE}, "wasAbsent": false, "note": null,
+                     "otherIndex": "u", "base": {"seqNo": 1, "primaryTerm": 1 MORE}, "wasAbsent": false, "note": null, "version": 7,
                      "savedAt": "2027-01-01T00:00:00Z" MORE}""");
 
     static Set<String> types() {

@@ -101,7 +101,7 @@ final class DeleteSearchTest {
                 .forEach(target::write);
         copiedUpTo = source.maxSeqNo;
         return new Position(new Position.Source("a", 1, copiedUpTo, copiedUpTo, copiedUpTo, -1),
-                new Position.Target("b", target.maxSeqNo, 0, Claims.NONE), rejected, List.of(), null, null);
+                new Position.Target("b", target.maxSeqNo, 0, Claims.NONE), rejected, List.of(), null, null, null);
     }
 
     private boolean search(Position position) throws Exception {

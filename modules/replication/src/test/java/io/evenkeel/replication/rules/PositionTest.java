@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 final class PositionTest {
 
     private static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
-    private static final Claim CREATE = new Claim("new", null, 11L);
-    private static final Claim UPDATE = new Claim("old", 3L, 22L);
-    private static final Claim DELETE = new Claim("gone", 4L, null);
+    private static final Claim CREATE = new Claim("new", null, 11L, null);
+    private static final Claim UPDATE = new Claim("old", 3L, 22L, null);
+    private static final Claim DELETE = new Claim("gone", 4L, null, null);
 
     /** Ten documents are copied. */
     private final Position position = new Position(Position.Source.at("a", 1, 9),
-            new Position.Target("b", 9, 10, Claims.NONE), Map.of(), List.of(), null, null);
+            new Position.Target("b", 9, 10, Claims.NONE), Map.of(), List.of(), null, null, null);
     private final Position claimed = position.claiming(List.of(CREATE, UPDATE, DELETE), NOW);
 
     private static ShardStats stats(String history, long maxSeqNo) {
@@ -64,15 +64,15 @@ final class PositionTest {
     void anAuditAcceptsOnlyTheClaimedContent() {
         var audit = new ForeignWriteAudit(claimed.target());
 
-        assertThat(audit.accept("new", 11)).isTrue();
-        assertThat(audit.accept("old", 11)).isFalse();
-        assertThat(audit.accept("other", 11)).isFalse();
+        assertThat(audit.accept("new", 10, 11)).isTrue();
+        assertThat(audit.accept("old", 10, 11)).isFalse();
+        assertThat(audit.accept("other", 10, 11)).isFalse();
     }
 
     @Test
     void claimsExplainTheDocumentsThatTheyHaveReplacedOrDeletedAndNoMore() {
         var audit = new ForeignWriteAudit(claimed.target());
-        audit.accept("old", 22);
+        audit.accept("old", 10, 22);
 
         assertThat(audit.conclude(8, Map.of("old", 10L), 11))
                 .contains(new Position.Target("b", 11, 9, Claims.NONE.plus(List.of(CREATE), NOW)));

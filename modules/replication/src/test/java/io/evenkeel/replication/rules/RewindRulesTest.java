@@ -101,12 +101,12 @@ final class RewindRulesTest {
     @Test
     void aRewindOfVeryManyWritesCopiesTheWholeShardAgain() {
         var forward = new Position(new Position.Source("old", 1, 50, 52, 50, 40),
-                new Position.Target("active", 70, 9, Claims.NONE), Map.of(), List.of(), null, null);
+                new Position.Target("active", 70, 9, Claims.NONE), Map.of(), List.of(), null, null, null);
         var many = IntStream.rangeClosed(0, 10_000).mapToObj(id -> DocumentId.of("d" + id)).toList();
 
         var few = forward.turned(3).rewound(60, 8, many.subList(0, 2));
         assertThat(few).isEqualTo(new Position(new Position.Source("active", 3, 70, 70, -1, 69),
-                new Position.Target("old", 60, 8, Claims.NONE), Map.of(), many.subList(0, 2), 70L, null));
+                new Position.Target("old", 60, 8, Claims.NONE), Map.of(), many.subList(0, 2), 70L, null, null));
         assertThat(few.awaitsUndo()).isTrue();
         assertThat(few.searchedForDeletes(few).awaitsUndo()).as("the writes must be complete too").isTrue();
         assertThat(few.reachedEnd().searchedForDeletes(few).awaitsUndo()).isFalse();
@@ -116,7 +116,7 @@ final class RewindRulesTest {
     @Test
     void aWriteIsPendingOnlyIfItsDocumentIsTheSameVersionOnBothSides() {
         var write = new UnreplicatedWrite("search", "shop", Set.of(), "1", null, document(2), "active",
-                new Write.Unchanged(7, 1), false, Instant.EPOCH, null);
+                new Write.Unchanged(7, 1), false, Instant.EPOCH, null, null);
 
         assertThat(write.judge(hit(7, 1), hit(99, 1), Digester.PLAIN)).isEqualTo(UnreplicatedWrite.State.PENDING);
         assertThat(write.judge(hit(8, 1), hit(8, 1), Digester.PLAIN)).as("written again with its old content")

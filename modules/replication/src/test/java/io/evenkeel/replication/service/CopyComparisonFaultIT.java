@@ -43,7 +43,7 @@ final class CopyComparisonFaultIT extends ShopFixture {
             new ReplicatedService(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, STANDBY),
                     Map.of(PRIMARY, new ReplicatedCluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
                             new ReplicatedCluster(replication.connectAsSuperuser(STANDBY))),
-                    Map.of(), Pace.DEFAULT);
+                    Map.of(), Map.of(), Pace.DEFAULT);
     private final AtomicReference<ReplicationStatus> status = new AtomicReference<>();
     private final AtomicReference<Flaw> reported = new AtomicReference<>();
     private final CopyComparison comparison = new CopyComparison(service,

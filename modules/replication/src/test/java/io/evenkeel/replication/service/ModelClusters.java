@@ -180,7 +180,7 @@ final class ModelClusters {
         standby.forEach((name, copy) -> {
             var position = new Position(
                     new Position.Source("history", 1, copy.seqNo, copy.seqNo, copy.seqNo, copy.deleteSeqNo),
-                    new Position.Target("history", 0, copy.prices.size(), Claims.NONE), Map.of(), List.of(), null,
+                    new Position.Target("history", 0, copy.prices.size(), Claims.NONE), Map.of(), List.of(), null, null,
                     null);
             copies.put(name, new TargetCheck.Copy(registry.links().get(name), copy.metadata(), Map.of(0, position),
                     Optional.empty(), (long) copy.prices.size()));

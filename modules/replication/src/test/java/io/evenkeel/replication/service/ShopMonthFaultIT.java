@@ -62,7 +62,7 @@ final class ShopMonthFaultIT extends ShopFixture {
                     DirectIndices.of(DirectIndex.replicated(shop.name + "*", DecisionPolicy.MAX_LAG))),
             Map.of(PRIMARY, new ReplicatedCluster(replication.connectAsSuperuser(PRIMARY)), STANDBY,
                     new ReplicatedCluster(replication.connectAsSuperuser(STANDBY))),
-            Map.of(shop.name + "*", RETENTION), new Pace(4, Duration.ofMillis(300)));
+            Map.of(shop.name + "*", RETENTION), Map.of(), new Pace(4, Duration.ofMillis(300)));
 
     private volatile Duration ahead = Duration.ZERO;
     private final InstantSource clock = () -> Instant.now().plus(ahead);

@@ -20,7 +20,8 @@ final class StatusProblemsTest {
 
     private static IndexStatus stopped(String name, FailureCode code) {
         return new IndexStatus(name, IndexStatus.State.STOPPED,
-                new IndexStatus.Progress(100, 0, 0, List.of(), 0, List.of()), code.because("any text"), List.of());
+                new IndexStatus.Progress(100, 0, 0, List.of(), 0, List.of(), false), code.because("any text"),
+                List.of());
     }
 
     private static List<Problem> list(Stream<IndexStatus> indices) {
@@ -51,7 +52,7 @@ final class StatusProblemsTest {
     @CsvSource({"10, 990, COPYING", "10, 10, REFUSED", "1, 0, REFUSED"})
     void rejectedDocumentsHaveTheToleranceOfTheJudge(long rejected, long copied, State expected) {
         var index = new IndexStatus("a", IndexStatus.State.FOLLOWING,
-                new IndexStatus.Progress(copied, 0, 0, List.of(), rejected, List.of()), null, List.of());
+                new IndexStatus.Progress(copied, 0, 0, List.of(), rejected, List.of(), false), null, List.of());
 
         assertThat(list(Stream.of(index))).extracting(Problem::state).containsExactly(expected);
     }

@@ -77,7 +77,7 @@ final class TargetInventoryTest {
 
     private static Position position(long copiedUpTo) {
         return new Position(Position.Source.at("history", 1, copiedUpTo),
-                new Position.Target("copy", 0, 0, Claims.NONE), Map.of(), List.of(), null, null);
+                new Position.Target("copy", 0, 0, Claims.NONE), Map.of(), List.of(), null, null, null);
     }
 
     private static TargetCheck.Copy copy(IndexMetadata index, Position position) {
@@ -238,7 +238,7 @@ final class TargetInventoryTest {
 
         poll(2, source(OPEN, 9), copy(9));
         poll(3, source(OPEN, 12), copy(9));
-        var behind = new CopiedIndices(List.of(new CopiedIndices.Index("shop", 0, 3, at(2), null)), 1);
+        var behind = new CopiedIndices(List.of(new CopiedIndices.Index("shop", 0, 3, at(2), null)), 1, null);
         assertThat(data.indices()).isEqualTo(behind);
 
         restart();
@@ -287,7 +287,7 @@ final class TargetInventoryTest {
     @Test
     void aRestartOfTheWriterIsNoProgressOfAnInitialSync() {
         var stuck = copy(index("copy", true), new Position(new Position.Source("history", 1, 499, 499, -1, -1),
-                position(0).target(), Map.of(), List.of(), null, null));
+                position(0).target(), Map.of(), List.of(), null, null, null));
         poll(0, source(OPEN, 999), copy(-1));
         poll(1, source(OPEN, 999), stuck);
         restart();

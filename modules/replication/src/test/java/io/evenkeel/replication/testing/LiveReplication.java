@@ -37,7 +37,7 @@ public final class LiveReplication implements AutoCloseable {
         target = ReplicatorMain.connect(shop.target, NodeCredentials.HEADER, "the target");
         replicator = new Replicator(new ReplicatedCluster(source), new ReplicatedCluster(target),
                 new Replicator.Settings(new Selection(List.of(shop.expand(pattern)), Set.of()), List.of(),
-                        ReplicatorMain.PACE, Map.of(), new Permit.ByHand(allowsClose)),
+                        ReplicatorMain.PACE, Map.of(), Map.of(), new Permit.ByHand(allowsClose)),
                 InstantSource.system(), System.out::println);
         try {
             replicator.start();

@@ -44,8 +44,9 @@ final class ReplicatorMain {
     public static void main(String[] arguments) throws Exception {
         var source = connect(URI.create(arguments[0]), System.getenv(SOURCE_AUTHORIZATION), "the source");
         var target = connect(URI.create(arguments[1]), System.getenv(TARGET_AUTHORIZATION), "the target");
-        var settings = new Replicator.Settings(new Selection(Stream.of(arguments).skip(2).toList(), Set.of()),
-                List.of(), PACE, Map.of(), new Permit.ByHand(Boolean.parseBoolean(System.getenv(ALLOW_CLOSE))));
+        var settings =
+                new Replicator.Settings(new Selection(Stream.of(arguments).skip(2).toList(), Set.of()), List.of(), PACE,
+                        Map.of(), Map.of(), new Permit.ByHand(Boolean.parseBoolean(System.getenv(ALLOW_CLOSE))));
         var replicator = new Replicator(new ReplicatedCluster(source), new ReplicatedCluster(target), settings,
                 InstantSource.system(), System.out::println);
         replicator.start();
@@ -62,7 +63,7 @@ final class ReplicatorMain {
 
     /** As {@code evenkeel replicate} without options, except for its pace. */
     static Replicator.Settings settings(List<String> patterns, List<String> resync) {
-        return new Replicator.Settings(new Selection(patterns, Set.of()), resync, PACE, Map.of(),
+        return new Replicator.Settings(new Selection(patterns, Set.of()), resync, PACE, Map.of(), Map.of(),
                 new Permit.ByHand(false));
     }
 

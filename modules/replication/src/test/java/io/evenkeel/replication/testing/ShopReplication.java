@@ -45,6 +45,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replicates a {@link Shop} from its current source URL to its current target URL, as {@code evenkeel replicate} does.
@@ -56,6 +57,7 @@ public final class ShopReplication {
     private final List<String> patterns;
     private Map<ClusterId, PerClusterSettings> ownSettings = Map.of();
     private Map<String, Duration> retention = Map.of();
+    private Map<String, Boolean> keepVersions = Map.of();
     private boolean allowsClose;
 
     /** How long one run in this JVM may take. */
@@ -81,6 +83,11 @@ public final class ShopReplication {
     /** As {@code --keep-deleted} does, from now on. It does not apply to a process that {@link #start} starts. */
     public void keepDeleted(Duration time) {
         retention = Map.of(selection().patterns().getFirst(), time);
+    }
+
+    /** As {@code --keep-versions} does, from now on, except in a process that {@link #start} starts. */
+    public void keepVersions(@Nullable Boolean keeps) {
+        keepVersions = keeps == null ? Map.of() : Map.of(selection().patterns().getFirst(), keeps);
     }
 
     /** The settings that each cluster has for itself from now on, except in a process that {@link #start} starts. */
@@ -161,7 +168,7 @@ public final class ShopReplication {
     private Replicator replicator(ClusterClient source, ClusterClient target, List<String> resync, Duration ahead) {
         return new Replicator(new ReplicatedCluster(source, ownSettings(shop.sourceId())),
                 new ReplicatedCluster(target, ownSettings(shop.targetId())),
-                new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention,
+                new Replicator.Settings(selection(), resync, ReplicatorMain.PACE, retention, keepVersions,
                         new Permit.ByHand(allowsClose)),
                 InstantSource.offset(InstantSource.system(), ahead), this::note);
     }
@@ -242,7 +249,8 @@ public final class ShopReplication {
     public List<IndexResult> compareDocuments() {
         try (var source = connectToSource(); var target = connectToTarget()) {
             var rows = new DirectComparisons(new DirectComparison.Names(PRIMARY, STANDBY), _ -> Duration.ZERO,
-                    Progress.NONE).compare(new DefinitionComparison(source, target).compare(patterns).indices(), true);
+                    keepVersions, Progress.NONE)
+                    .compare(new DefinitionComparison(source, target).compare(patterns).indices(), true);
             return rows.stream().map(row -> requireNonNull(row.result(), row.error())).toList();
         } catch (ClusterException | InterruptedException failed) {
             throw new AssertionError(failed);

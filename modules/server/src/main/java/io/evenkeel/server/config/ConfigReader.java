@@ -98,7 +98,7 @@ final class ConfigReader {
         }
         var health = health(clusterSections, clusters, services, replaceAfter, failovers);
         var writes = WritesReader.read(root.section("writer"), indices.finish(services), indices.keepDeleted(),
-                clusters, users);
+                indices.keepVersions(), clusters, users);
         var decision = decision(decisionSection, replaceAfter, services, writes, failovers, standalone.isPresent());
         var actions = actions(root.section("actions"));
         var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());

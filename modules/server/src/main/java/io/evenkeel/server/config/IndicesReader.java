@@ -40,6 +40,7 @@ final class IndicesReader {
     private final Map<Section, Replicated> replicated = new LinkedHashMap<>();
     private final Set<String> copies = new HashSet<>();
     private final Map<ServiceId, Map<String, Duration>> keepDeleted = new HashMap<>();
+    private final Map<ServiceId, Map<String, Boolean>> keepVersions = new HashMap<>();
 
     private record Replicated(DirectIndex index, ServiceId service, List<ClusterId> clusters) {}
 
@@ -61,6 +62,11 @@ final class IndicesReader {
     /** See {@link Writes#keepDeleted}. */
     Map<ServiceId, Map<String, Duration>> keepDeleted() {
         return Map.copyOf(keepDeleted);
+    }
+
+    /** See {@link Writes#keepVersions}. */
+    Map<ServiceId, Map<String, Boolean>> keepVersions() {
+        return Map.copyOf(keepVersions);
     }
 
     /** Returns the direct indices of the service, and stores its queued indices for {@link #finish}. */
@@ -151,6 +157,10 @@ final class IndicesReader {
             keepDeleted.computeIfAbsent(service, _ -> new HashMap<>())
                     .put(index.pattern().inclusion(), entry.duration("keepDeleted", RetentionRules.LONGEST_RETENTION,
                             RetentionRules.SHORTEST_RETENTION, RetentionRules.LONGEST_RETENTION));
+        }
+        if (entry.has("keepVersions")) {
+            keepVersions.computeIfAbsent(service, _ -> new HashMap<>())
+                    .put(index.pattern().inclusion(), entry.flag("keepVersions", false));
         }
         replicated.put(entry, new Replicated(index, service, clusters));
         return index;

@@ -22,11 +22,13 @@ import org.jspecify.annotations.Nullable;
  * The queued indices of all services, and the {@code writer} section.
  *
  * @param keepDeleted the retention for the copies of deleted indices, per service and pattern
+ * @param keepVersions whether copies get the versions of their sources, per service and pattern that says so
  * @param targets how to write to each configured cluster
  * @param batchSize the maximum number of documents that replication, a rewind or a comparison reads in one request
  */
 public record Writes(List<QueuedIndex> indices, Map<ServiceId, Map<String, Duration>> keepDeleted,
-        Map<ClusterId, Target> targets, int batchSize, Pace pace, EvenkeelConfig.Metrics metrics) {
+        Map<ServiceId, Map<String, Boolean>> keepVersions, Map<ClusterId, Target> targets, int batchSize, Pace pace,
+        EvenkeelConfig.Metrics metrics) {
 
     /**
      * How to write to one cluster.

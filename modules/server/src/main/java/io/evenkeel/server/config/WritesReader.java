@@ -19,14 +19,14 @@ final class WritesReader {
     private WritesReader() {}
 
     static Writes read(Section section, List<QueuedIndex> indices, Map<ServiceId, Map<String, Duration>> keepDeleted,
-            List<Cluster> clusters, DefaultUsers users) {
+            Map<ServiceId, Map<String, Boolean>> keepVersions, List<Cluster> clusters, DefaultUsers users) {
         var targets = new HashMap<ClusterId, Writes.Target>();
         clusters.forEach(cluster -> targets.put(cluster.id(),
                 target(section.section("clusters").section(cluster.id().value()), cluster, users)));
         int batchSize = section.integer("batchSize", ClusterAccess.DEFAULT_BATCH_SIZE, 1, ClusterAccess.MAX_BATCH_SIZE);
         var pace = new Pace(section.integer("parallel", Pace.DEFAULT.parallel(), 1, Pace.MAX_PARALLEL),
                 section.duration("pollInterval", Pace.DEFAULT.pollInterval(), Pace.SHORTEST_POLL, Pace.LONGEST_POLL));
-        return new Writes(indices, keepDeleted, Map.copyOf(targets), batchSize, pace,
+        return new Writes(indices, keepDeleted, keepVersions, Map.copyOf(targets), batchSize, pace,
                 ConfigReader.metrics(section.section("metrics"), METRICS_PORT));
     }
 

@@ -97,7 +97,8 @@ public final class WriterSetup {
         return new ReplicatedService(service,
                 Map.of(service.primary(), cluster.apply(service.primary()), service.standby(),
                         cluster.apply(service.standby())),
-                config.writes().keepDeleted().getOrDefault(service.id(), Map.of()), config.writes().pace());
+                config.writes().keepDeleted().getOrDefault(service.id(), Map.of()),
+                config.writes().keepVersions().getOrDefault(service.id(), Map.of()), config.writes().pace());
     }
 
     private static Writes.Target target(EvenkeelConfig config, ClusterId id) {

@@ -196,6 +196,13 @@ final class WritesConfigTest {
     }
 
     @Test
+    void replicationDecidesAboutVersionsUnlessTheEntryDoes() {
+        assertThat(parse("{name: p, syncedBy: replication}").keepVersions()).isEmpty();
+        assertThat(parse("{name: 'day-*,-day-tmp', syncedBy: replication, keepVersions: false}").keepVersions())
+                .isEqualTo(Map.of(new ServiceId("search"), Map.of("day-*", false)));
+    }
+
+    @Test
     void onlyAReplicatedEntryCanBeUsedThroughAliasesOnly() {
         assertThat(file("{name: p, syncedBy: replication, aliasesOnly: true}", "{}").services().getFirst().direct())
                 .extracting(DirectIndex::aliasesOnly)

@@ -137,7 +137,7 @@ public final class AliasSwap {
 
     private boolean hasChangedContent() throws ClusterException {
         return !pair.right().storage().hasPipeline()
-                && new IndexPair(pair.left(), pair.right(), pair.scope(), IndexPair.UNKNOWN_ORIGIN).sample()
+                && new IndexPair(pair.left(), pair.right(), pair.scope(), IndexPair.UNKNOWN_ORIGIN, false).sample()
                         .suspects()
                         .stream()
                         .anyMatch(found -> found.left() != null && found.right() != null

@@ -74,7 +74,7 @@ public final class Verifier {
                         Map.of("@timestamp", Map.of("gte", since.toEpochMilli(), "format", "epoch_millis"))))
                 .orElse(DocumentReader.ALL);
         pair = new IndexPair(new DocumentReader(primary.index(), primary.storage(), digester),
-                new DocumentReader(standby.index(), standby.storage(), digester), scope, this::originOf);
+                new DocumentReader(standby.index(), standby.storage(), digester), scope, this::originOf, false);
         topic = new TopicLookup(clients, index, digester, progress);
         recheck = new TopicRecheck(topic, pair, this::readApplied);
     }
