@@ -67,7 +67,7 @@ final class VerdictOperationsFaultIT extends ShopServiceFixture {
         History(long seed) throws IOException, InterruptedException {
             this.seed = seed;
             boolean aliasesOnly = seed % 2 == 0;
-            judge = new ClientJudge(VerdictWatch.MAX_LAG, VerdictWatch.NOTICED_WITHIN,
+            judge = new ClientJudge(VerdictWatch.MAX_LAG, VerdictWatch.NOTICED_WITHIN, VerdictWatch.REFRESHES_WITHIN,
                     name -> !aliasesOnly || name.equals(RandomOperations.ALIAS), InstantSource.system());
             application = new WritingApplication(own, judge);
             ownService = new ShopService(own, clusters, broker.bootstrapServers(), registry.url());

@@ -68,7 +68,7 @@ final class VerdictRandomFaultIT extends ShopServiceFixture {
     private final ElasticsearchNode standby = clusters.node(STANDBY);
     private final Shop own = new Shop(dataNode.url(), standby.url(), clusters.processes());
     private final ClientJudge judge = new ClientJudge(VerdictWatch.MAX_LAG, VerdictWatch.NOTICED_WITHIN,
-            Set.of(LIVE, LOG, ITEMS)::contains, InstantSource.system());
+            VerdictWatch.REFRESHES_WITHIN, Set.of(LIVE, LOG, ITEMS)::contains, InstantSource.system());
     private final WritingApplication application = new WritingApplication(own, judge);
     @AutoClose
     private VerdictWatch verdicts;

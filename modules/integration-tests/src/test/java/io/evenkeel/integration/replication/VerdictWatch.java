@@ -39,6 +39,7 @@ final class VerdictWatch implements AutoCloseable {
     static final Duration MAX_LAG = Duration.ofSeconds(20);
     /** A change needs this long to pass a poll, a report and a reading on a busy host. */
     static final Duration NOTICED_WITHIN = Duration.ofSeconds(6);
+    static final Duration REFRESHES_WITHIN = Duration.ofSeconds(2);
     private static final Duration READY_WITHIN = Duration.ofMinutes(1);
 
     private final Shop shop;

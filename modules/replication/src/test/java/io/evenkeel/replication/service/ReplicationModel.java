@@ -53,7 +53,7 @@ final class ReplicationModel implements RandomOperations.World {
     ReplicationModel(boolean aliasesOnly) {
         var entry = new DirectIndex(ModelClusters.PATTERN, null, MAX_LAG, aliasesOnly);
         service = new DecisionPolicy.Service(new ServiceId("shop"), PRIMARY, STANDBY, DirectIndices.of(entry));
-        judge = new ClientJudge(MAX_LAG, Duration.ofSeconds(3),
+        judge = new ClientJudge(MAX_LAG, Duration.ofSeconds(3), Duration.ZERO,
                 name -> !aliasesOnly || name.equals(RandomOperations.ALIAS), () -> now);
         inventory = new TargetInventory(service.replicated(), report, Pace.DEFAULT);
     }

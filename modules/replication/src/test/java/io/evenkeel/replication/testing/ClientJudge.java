@@ -33,6 +33,7 @@ public final class ClientJudge {
 
     private final Duration maxLag;
     private final Duration noticedWithin;
+    private final Duration refreshesWithin;
     private final Predicate<String> isUsed;
     private final InstantSource clock;
     private final SourceLedger ledger = new SourceLedger();
@@ -55,11 +56,14 @@ public final class ClientJudge {
 
     /**
      * @param noticedWithin how long a change needs to reach a verdict
+     * @param refreshesWithin how long a copied document needs to become searchable
      * @param isUsed whether clients use this index or alias
      */
-    public ClientJudge(Duration maxLag, Duration noticedWithin, Predicate<String> isUsed, InstantSource clock) {
+    public ClientJudge(Duration maxLag, Duration noticedWithin, Duration refreshesWithin, Predicate<String> isUsed,
+            InstantSource clock) {
         this.maxLag = maxLag;
         this.noticedWithin = noticedWithin;
+        this.refreshesWithin = refreshesWithin;
         this.isUsed = isUsed;
         this.clock = clock;
         now = new Moment(clock.instant(), Duration.ZERO, Duration.ZERO);
@@ -155,8 +159,12 @@ public final class ClientJudge {
         verdicts.forEach((move, verdict) -> {
             var wrong = new HashMap<>(lacks);
             wrong.putAll(move == Strictness.LEAVE_FAILED ? Map.of() : surplus);
-            wrong.forEach((finding, detail) -> require(!lasts(finding, noticedWithin, next) || !verdict.allowsMove(),
-                    move + " is allowed, but " + finding, detail + "; " + verdict.detail()));
+            wrong.forEach((finding, detail) -> {
+                String kind = move + " is allowed, but " + finding;
+                if (lasts(finding, noticedWithin, next) && verdict.allowsMove()) {
+                    require(!lasts(kind, refreshesWithin, next), kind, detail + "; " + verdict.detail());
+                }
+            });
             if (!verdict.allowsMove() && mustAllow(move, searchable, complete)) {
                 require(!lasts(move.name(), READY_WITHIN, next), move + " is refused with the data", verdict.detail());
             }
