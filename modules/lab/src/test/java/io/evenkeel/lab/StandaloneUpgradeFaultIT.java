@@ -70,6 +70,10 @@ final class StandaloneUpgradeFaultIT {
         assertThat(Indices.call(site.primary.url(), "GET", "/evenkeel-replication/_source/report-shop", ""))
                 .as("the released version must read what only this one writes")
                 .contains("\"names\"", "\"pendingAliases\"", "\"shortfalls\"", "\"versioned\"");
+        Indices.call(site.standby.url(), "PUT", "/_ingest/pipeline/of-requests", "{\"processors\": []}");
+        patiently().untilAsserted(
+                () -> assertThat(Indices.call(site.primary.url(), "GET", "/evenkeel-replication/_source/registry", ""))
+                        .contains("\"definitionSources\":{\"pipelines.of-requests\""));
 
         restartWith(released);
 

@@ -6,12 +6,11 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
-import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
+import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.IsmPolicies;
 import io.evenkeel.replication.definition.RetiredCopies;
-import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.definition.TemporaryTemplates;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
@@ -30,8 +29,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Syncs the metadata that does not belong to a single index: aliases, templates and pipelines. It also expires retired
- * copies, and collects warnings about what replication does not copy.
+ * Syncs the metadata that does not belong to a single index: aliases, and what {@link DefinitionCopy} copies. It also
+ * expires retired copies, and collects warnings about what replication does not copy.
  *
  * <p>
  * It runs at the end of each poll, on the polling thread of the {@link Replicator}. It sends requests only if a cluster
@@ -43,7 +42,7 @@ final class MetadataSync {
     private static final Duration SHORTEST_INTERVAL = Duration.ofSeconds(5);
     /**
      * The maximum time between two metadata syncs. A sync is needed even if the cluster state is unchanged, because
-     * users, roles, disk usage and expiry times can change without a new cluster state.
+     * synonym sets, users, roles, disk usage and expiry times can change without a new cluster state.
      */
     private static final Duration LONGEST_INTERVAL = Duration.ofMinutes(1);
     private static final ClusterId SOURCE = new ClusterId("source");
@@ -61,7 +60,6 @@ final class MetadataSync {
     private List<String> otherProblems = List.of();
     private List<String> blockedAliases = List.of();
     private List<String> warnings = List.of();
-    private List<String> notCompared = List.of();
     private Set<String> currentPipelines = Set.of();
     private volatile RetiredCopies.@Nullable Capacity capacity;
 
@@ -72,8 +70,8 @@ final class MetadataSync {
     }
 
     /**
-     * Moves aliases, copies templates and pipelines, and expires retired copies, as far as each is due. Returns true if
-     * nothing was left to do, or if the work has been failing for so long that the caller should stop waiting for it.
+     * Moves aliases, copies definitions, and expires retired copies, as far as each is due. Returns true if nothing was
+     * left to do, or if the work has been failing for so long that the caller should stop waiting for it.
      *
      * @param statuses by index name
      * @param isSourceWhole whether each shard that is being copied has an active primary in the source
@@ -87,7 +85,8 @@ final class MetadataSync {
         // need them.
         boolean hasSourceLostData = Failure.hasSourceLostData(statuses.values().stream().map(IndexStatus::failure));
         boolean mayExpire = settings.permit().allowsExpiry() && isSourceWhole && !hasSourceLostData;
-        isDone &= copyAndExpireIfDue(rules, aliases, hasSourceLostData, mayExpire, isUrgent && isDone);
+        isDone &= copyAndExpireIfDue(rules, aliases, hasSourceLostData, mayExpire,
+                (isUrgent && isDone) || settings.permit().isSwitching());
         if (isDone || problems().isEmpty()) {
             givesUp = Deadline.after(IndexWorker.PATIENCE);
         }
@@ -152,9 +151,9 @@ final class MetadataSync {
             otherProblems = List.of();
             restDoneFor = state;
             try {
-                copyTemplates(rules, aliases.steps(), hasSourceLostData);
+                copyDefinitions(rules, aliases.steps(), hasSourceLostData);
             } catch (ClusterException failed) {
-                noteFailure("failed to copy templates: ", failed);
+                noteFailure("failed to copy the definitions: ", failed);
             }
             try {
                 var retired = new RetiredCopies(clusters, rules, settings.retention(), this::noteExpiry);
@@ -191,7 +190,7 @@ final class MetadataSync {
         }
     }
 
-    private void copyTemplates(IndexRules rules, Map<String, Step> steps, boolean hasSourceLostData)
+    private void copyDefinitions(IndexRules rules, Map<String, Step> steps, boolean hasSourceLostData)
             throws ClusterException {
         var followed = steps.keySet()
                 .stream()
@@ -200,14 +199,13 @@ final class MetadataSync {
         new TemporaryTemplates(clusters.target()).removeLeftovers(
                 name -> steps.containsKey(name) && !(steps.get(name) instanceof Step.Create),
                 clusters.clock().instant());
-        var templates = new TemplateCopy(clusters, rules.selection());
-        var result = templates.copy(followed, hasSourceLostData, false);
+        var result = new DefinitionCopy(clusters, rules.selection(), followed, false).copy(hasSourceLostData);
         result.copied().forEach(path -> events.accept(path + ": copied"));
         result.deleted().forEach(path -> events.accept(path + ": deleted, as in the source"));
         currentPipelines = result.current();
         otherProblems = result.problems();
 
-        var found = new ArrayList<>(templates.findOrphans(rules.registry()));
+        var found = new ArrayList<>(result.warnings());
         found.addAll(findUncopied());
         found.addAll(IsmPolicies.findWarnings(clusters, rules.selection(), followed));
         warnings = found;
@@ -217,18 +215,7 @@ final class MetadataSync {
     private List<String> findUncopied() throws ClusterException {
         var source = clusters.source();
         var target = clusters.target();
-        String silence = settings.isByHand() ? "add --ignore-definition" : "list it in ignoreDefinitions of a cluster";
         var lines = new ArrayList<String>();
-        var uncopied =
-                UncopiedDefinitions.read(source.client(), source.ownSettings(), target.client(), target.ownSettings());
-        if (!uncopied.notCompared().equals(notCompared)) {
-            notCompared = uncopied.notCompared();
-            notCompared.forEach(what -> events.accept("Not compared: " + what));
-        }
-        for (var found : uncopied.found()) {
-            lines.add(found.describe(target.client().name()) + ". If no application needs it, " + silence
-                    + ". To copy it: " + found.command());
-        }
         for (var difference : new DefinitionComparison(source.client(), target.client()).findAccountDifferences()) {
             lines.add(difference.describe(SOURCE, TARGET)
                     + ". Replication does not copy this. If the target needs it, change it there");

@@ -5,8 +5,8 @@ import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.CopyCloser;
 import io.evenkeel.replication.definition.CopyCreator;
+import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.RefusalCheck;
-import io.evenkeel.replication.definition.TemplateCopy;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
  * The result of a dry run: what replication would do first.
  *
  * @param excluded the indices of the source that match a pattern but are excluded
- * @param definitions the templates and pipelines that would be copied
- * @param deletions the templates that would be deleted, because the source has deleted them
+ * @param definitions the definitions that would be copied
+ * @param deletions the definitions that would be deleted, because the source has deleted them
  * @param problems the definitions that could not be copied or deleted
- * @param warnings the {@linkplain Caveat caveats} of the copies that would continue
+ * @param warnings the {@linkplain Caveat caveats} of the copies that would continue, and the warnings about definitions
  */
 public record Plan(List<Entry> indices, List<String> excluded, List<String> definitions, List<String> deletions,
         List<String> problems, List<String> warnings) {
@@ -78,11 +78,12 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             }
         }
         boolean hasSourceLostData = Failure.hasSourceLostData(entries.values().stream().map(Entry::failure));
-        var templates = new TemplateCopy(clusters, rules.selection()).copy(copied, hasSourceLostData, true);
+        var definitions = new DefinitionCopy(clusters, rules.selection(), copied, true).copy(hasSourceLostData);
+        warnings.addAll(definitions.warnings());
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
         excluded.removeAll(rules.names());
-        return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), templates.copied(), templates.deleted(),
-                templates.problems(), warnings);
+        return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), definitions.copied(),
+                definitions.deleted(), definitions.problems(), warnings);
     }
 
     private static Entry readEntry(Clusters clusters, IndexRules rules, String name, long documents, boolean mayResync,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param polledAt when that poll began; null before the first poll
  * @param retired the names of the hidden, retired copies that the target keeps
- * @param problems the aliases, templates and pipelines that could not be copied, and why
+ * @param problems the aliases and definitions that could not be copied, and why
  * @param warnings messages that do not affect the outcome, such as those about definitions that are not copied
  * @param failure why the last poll failed; null if it succeeded
  * @param isSettled whether every index has either caught up with the start of the process, or needs an operator

@@ -14,6 +14,7 @@ import io.evenkeel.replication.cluster.Counters;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.CopyReopener;
+import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.PendingAliases;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.RetiredCopies;
@@ -56,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * One thread polls the cluster state and the shard statistics of both clusters. At each poll, {@link IndexRules}
  * chooses a step for each index, and an {@link IndexWorker} executes that step in the background on virtual threads.
- * {@link MetadataSync} then handles aliases, templates, pipelines and expired copies on the polling thread.
+ * {@link MetadataSync} then handles aliases, definitions and expired copies on the polling thread.
  *
  * <p>
  * All durable state is in the target, and every change to it is a conditional write. So a replicator can be killed at
@@ -151,6 +152,18 @@ public final class Replicator implements AutoCloseable {
     public Plan plan() throws ClusterException {
         var rules = readRules();
         return Plan.read(clusters, rules, name -> mayResync(name, rules));
+    }
+
+    /**
+     * {@linkplain DefinitionCopy#adopt Hands definitions of the target over} to replication. Call this before
+     * {@link #start}.
+     */
+    public DefinitionCopy.Result adopt(List<String> patterns, boolean isDryRun) throws ClusterException {
+        var copied = plan().indices()
+                .stream()
+                .filter(entry -> entry.action() == Plan.Action.CREATE || entry.action() == Plan.Action.CONTINUE)
+                .map(Plan.Entry::index);
+        return new DefinitionCopy(clusters, settings.selection(), copied.toList(), isDryRun).adopt(patterns);
     }
 
     /**

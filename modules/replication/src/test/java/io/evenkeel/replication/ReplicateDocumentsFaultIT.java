@@ -102,15 +102,13 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
         shop.call(PRIMARY, "POST", "/@/_update_by_query?refresh=true",
                 "{'query': {'term': {'price': 1}}, 'script': 'ctx._source.sale = true'}");
         shop.call(PRIMARY, "POST", "/@/_delete_by_query", "{'query': {'ids': {'values': ['7', '8']}}}");
-        shop.call(PRIMARY, "PUT", "/_scripts/@", "{'script': {'lang': 'painless', 'source': '1'}}");
 
-        assertThat(replication.catchUp().warnings()).singleElement().asString().contains("scripts." + shop.name);
+        replication.catchUp();
 
         shop.assertEqual("@");
         assertThat(shop.call(STANDBY, "POST", "/@/_count",
                 "{'query': {'has_child': {'type': 'item', 'query': {'match_all': {}}}}}").path("count").asInt())
                 .isOne();
-        shop.call(PRIMARY, "DELETE", "/_scripts/@", "");
     }
 
     @Test

@@ -6,7 +6,6 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.replication.ReplicationStatus.Outcome.INCOMPLETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.facts.DefinitionDifference;
@@ -15,10 +14,8 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
-import io.evenkeel.testkit.elasticsearch.NodeCredentials;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,59 +59,6 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
         await().atMost(Shop.LIMIT).untilAsserted(replication::assertComparesEqual);
     }
 
-    /** Case 242. The application names the pipeline in its requests. */
-    @Test
-    @Tag("long")
-    @Tag("replication")
-    void aPipelineThatNoIndexNamesIsReportedWithTheCommandThatCopiesIt() throws Exception {
-        if (clusters.engine(PRIMARY).isOpenSearch()) {
-            shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@", "{'processors': []}");
-        } else {
-            // Kibana creates such a pipeline for one index.
-            shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@",
-                    "{'processors': [], '_meta': {'managed': true, 'managed_by': 'Enterprise Search'}}");
-            shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@-built-in", "{'processors': [], '_meta': {'managed': true}}");
-        }
-        replication.createAndCatchUp(1);
-        assertThat(shop.get(STANDBY, "/_ingest/pipeline/@")).isEmpty();
-
-        copyAsReported("pipelines." + shop.name + " is missing");
-    }
-
-    /** Before version 1.7, jq would round the long and drop the decimal point. A GET expands the star. */
-    @Test
-    @Tag("long")
-    @Tag("replication")
-    void theCommandCopiesExactlyThatPipelineWithExactlyItsNumbers() throws Exception {
-        assumeFalse(clusters.engine(PRIMARY).isOpenSearch(), "its pipelines have no _meta");
-        String numbers = "{'price':1.0,'id':1234567890123456789}";
-        for (var cluster : List.of(PRIMARY, STANDBY)) {
-            shop.call(cluster, "PUT", "/_ingest/pipeline/@-a", "{'processors': []}");
-        }
-        shop.call(PRIMARY, "PUT", "/_ingest/pipeline/@*", "{'processors': [], '_meta': " + numbers + "}");
-        replication.createAndCatchUp(1);
-
-        copyAsReported("pipelines." + shop.name + "* is missing");
-
-        var copied = shop.get(STANDBY, "/_ingest/pipeline").path(shop.name + "*").path("_meta");
-        assertThat(copied.path("price").isFloatingPointNumber()).isTrue();
-        assertThat(copied.path("id").asLong()).isEqualTo(1234567890123456789L);
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("replication")
-    void synonymSetsThatCannotBeReadAreNamedAndHoldUpNothing() throws Exception {
-        replication.createAndCatchUp(1);
-        try (var source = new FaultyProxy(shop.source)) {
-            shop.source = source.url();
-            source.fault = (path, _) -> path.startsWith("/_synonyms") ? 503 : 0;
-
-            assertThat(replication.catchUp().problems()).isEmpty();
-            assertThat(replication.events).anyMatch(event -> event.startsWith("Not compared: synonym sets"));
-        }
-    }
-
     @Test
     @Tag("long")
     @Tag("replication")
@@ -126,63 +70,6 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
 
         shop.call(STANDBY, "PUT", "/@/_settings", "{'index.blocks.read': null}");
         replication.catchUp();
-    }
-
-    private void copyAsReported(String finding) throws Exception {
-        var warnings = replication.catchUp().warnings();
-        assertThat(warnings).filteredOn(warning -> warning.contains(shop.name))
-                .singleElement()
-                .asString()
-                .startsWith(finding);
-        String command = warnings.stream()
-                .filter(warning -> warning.startsWith(finding))
-                .findFirst()
-                .orElseThrow()
-                .replaceFirst(".*To copy it: ", "")
-                .replace("curl ", "curl -k -H 'Authorization: " + NodeCredentials.HEADER + "' ");
-
-        assertThat(new ProcessBuilder("bash", "-o", "pipefail", "-c", command).start().waitFor()).isZero();
-
-        assertThat(replication.catchUp().warnings()).noneMatch(warning -> warning.contains(shop.name));
-    }
-
-    @Test
-    @Tag("long")
-    @Tag("replication")
-    void aStoredScriptThatDiffersIsReportedWithTheCommandThatCopiesIt() throws Exception {
-        assumeTrue(TwoClusters.hasAllModules());
-        replication.createAndCatchUp(1);
-        shop.call(PRIMARY, "PUT", "/_scripts/@", "{'script': {'lang': 'painless', 'source': '1'}}");
-        shop.call(STANDBY, "PUT", "/_scripts/@", "{'script': {'lang': 'painless', 'source': '2'}}");
-
-        copyAsReported("scripts." + shop.name + " differs");
-    }
-
-    /** The responses are those of Elastic's documentation, because our builds cannot store a synonym set. */
-    @Test
-    @Tag("long")
-    @Tag("replication")
-    void aSynonymSetIsComparedByItsRules() throws Exception {
-        replication.createAndCatchUp(1);
-        try (var source = new FaultyProxy(shop.source); var target = new FaultyProxy(shop.target)) {
-            shop.source = source.url();
-            shop.target = target.url();
-            serveSynonyms(source, "a", "tv, television");
-            assertThat(replication.catchUp().warnings()).anyMatch(line -> line.startsWith("synonyms.words is missing"));
-
-            serveSynonyms(target, "b", "tv, telly");
-            assertThat(replication.catchUp().warnings()).anyMatch(line -> line.startsWith("synonyms.words differs"));
-
-            serveSynonyms(target, "b", "tv, television");
-            assertThat(replication.catchUp().warnings()).noneMatch(line -> line.startsWith("synonyms."));
-        }
-    }
-
-    private void serveSynonyms(FaultyProxy cluster, String id, String rule) {
-        cluster.answers.put("/_synonyms?", new FaultyProxy.Answer(200,
-                shop.expand("{'count': 1, 'results': [{'synonyms_set': 'words', 'count': 1}]}")));
-        cluster.answers.put("/_synonyms/words", new FaultyProxy.Answer(200,
-                shop.expand("{'count': 1, 'synonyms_set': [{'id': '%s', 'synonyms': '%s'}]}".formatted(id, rule))));
     }
 
     private void setRuntimeField(String definition) {

@@ -113,7 +113,7 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
         boolean areDefinitionsEqual = definitions.differences().isEmpty() && uncopied.found().isEmpty();
         return new CompareReport(judge(areDefinitionsEqual, rows), clusters.primary().name(), clusters.standby().name(),
                 rows, definitions.differences(), uncopied.found(),
-                Stream.concat(definitions.notCompared().stream(), uncopied.notCompared().stream()).toList());
+                Stream.concat(definitions.notCompared().stream(), uncopied.notCompared().stream()).distinct().toList());
     }
 
     private static Verdict judge(boolean areDefinitionsEqual, List<Row> rows) {
@@ -175,7 +175,7 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
         }
         if (!uncopied.isEmpty()) {
             out.println(
-                    "If no application needs one of them, name it in --ignore-definition, or for a service in ignoreDefinitions of a cluster.");
+                    "Replication copies these itself, or says why it does not. If no application needs one of them, name it in --ignore-definition, or for a service in ignoreDefinitions of a cluster.");
         }
         notCompared.forEach(what -> out.println(Printable.line("Not compared: " + what)));
     }

@@ -115,6 +115,9 @@ public final class ReplicateCommand implements Callable<Integer> {
     private KeepVersionsOption keepVersions = new KeepVersionsOption();
 
     @Mixin
+    private AdoptOption adopt = new AdoptOption();
+
+    @Mixin
     private OwnSettingsOptions ownSettings = new OwnSettingsOptions();
 
     @Mixin
@@ -147,6 +150,9 @@ public final class ReplicateCommand implements Callable<Integer> {
                         new ReplicatedCluster(sourceClient, ownSettings.primary()), new ReplicatedCluster(targetClient,
                                 ReplicatedCluster.Bulks.of(targetClient.auth(), compresses), ownSettings.standby()),
                         settings, InstantSource.system(), display::event)) {
+            if (adopt.isGiven()) {
+                AdoptOption.describe(replicator.adopt(adopt.patterns(), dryRun), dryRun).forEach(display::event);
+            }
             return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
         } catch (ClusterException | IllegalStateException failed) {
             if (failed instanceof ClusterException wrong && Failure.of(wrong).effect() == Effect.REFUSE) {

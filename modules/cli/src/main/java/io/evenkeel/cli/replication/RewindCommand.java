@@ -43,12 +43,17 @@ import picocli.CommandLine.Parameters;
         footer = """
                 evenkeel rewind shop
                 evenkeel rewind shop --yes
+                evenkeel rewind shop --adopt 'scripts.*' --yes
                 evenkeel rewind recover shop --apply""")
 public final class RewindCommand implements Callable<Integer> {
 
     /** @param stopped the reason why the rewind must not run now, or null if it may run */
     record Result(String active, String passive, List<RewindPlan.Entry> indices, @Nullable String stopped,
             boolean done) {}
+
+    /** The result of {@code --adopt}. */
+    record Adoption(String active, String passive, List<String> definitions, List<String> problems,
+            @Nullable String stopped, boolean done) {}
 
     @Mixin
     private ServiceOptions options = new ServiceOptions();
@@ -59,6 +64,8 @@ public final class RewindCommand implements Callable<Integer> {
     @Option(names = "--resync", paramLabel = "NAME", split = ",",
             description = "resync this index. The passive cluster keeps the old copy as a hidden index")
     private List<String> resync = new ArrayList<>();
+    @Mixin
+    private AdoptOption adopt = new AdoptOption();
     @Option(names = "--yes", description = "carry out the plan")
     private boolean confirmed;
 
@@ -67,7 +74,26 @@ public final class RewindCommand implements Callable<Integer> {
         if (serviceName == null) {
             throw options.wrongUse("Missing required parameter: 'SERVICE'");
         }
-        return options.run(serviceName, this::rewind);
+        if (adopt.isGiven() && !resync.isEmpty()) {
+            throw options.wrongUse("--adopt and --resync cannot be combined. Run one after the other");
+        }
+        return options.run(serviceName, adopt.isGiven() ? this::adopt : this::rewind);
+    }
+
+    private int adopt(ReplicatedService service, Supplier<ServiceStatus> status) throws ClusterException, IOException {
+        var active = status.get().active();
+        var passive = service.service().other(active);
+        var stop = findStop(status.get(), active);
+        boolean runs = confirmed && stop.isEmpty();
+        var result = service.adopt(active, adopt.patterns(), !runs);
+        options.print(active + " is active. This changes only " + passive + ".");
+        AdoptOption.describe(result, !runs).forEach(options::print);
+        if (!runs) {
+            options.print(stop.map("Nothing was changed, because "::concat).orElse(ReportOptions.NO_CHANGE));
+        }
+        options.printJson(new Adoption(active.value(), passive.value(), result.copied(), result.problems(),
+                stop.orElse(null), runs));
+        return stop.isPresent() || !result.problems().isEmpty() ? 1 : 0;
     }
 
     private int rewind(ReplicatedService service, Supplier<ServiceStatus> status)

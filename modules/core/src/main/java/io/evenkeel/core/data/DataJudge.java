@@ -140,13 +140,13 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
         return Optional.empty();
     }
 
-    /** Returns whether a missing alias or a differing field type blocks this kind of move. */
+    /** Returns whether a difference that breaks searches blocks this kind of move. */
     public boolean breaksSearches(Strictness strictness) {
         var broken = findBrokenSearches();
         return broken.isPresent() && strictness.blocks(broken.get());
     }
 
-    /** Finds the first missing alias or differing field type that has outlasted its grace period. */
+    /** Finds the first difference that breaks searches and has outlasted its grace period. */
     private Optional<DataFact> findBrokenSearches() {
         var definitions = comparisons.definitions(service).orElse(null);
         if (definitions == null) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param path where the difference is, such as {@code products: mappings.price.type}
  * @param primary the value in the primary; null if it is missing there
  * @param standby the value in the standby; null if it is missing there
- * @param breaksSearches whether it is a missing alias or a different field type
+ * @param breaksSearches whether it is a missing alias, a different field type, or a pipeline, script or synonym set
+ *     that an index or its template names
  */
 public record DefinitionDifference(@Nullable String index, String path, @Nullable String primary,
         @Nullable String standby, boolean breaksSearches) {

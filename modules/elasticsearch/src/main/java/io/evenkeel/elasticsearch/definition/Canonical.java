@@ -1,9 +1,12 @@
 package io.evenkeel.elasticsearch.definition;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.client.Sources;
+import io.evenkeel.elasticsearch.index.Digester;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -109,13 +112,39 @@ public final class Canonical {
                 .remove(aliases.propertyStream().map(Map.Entry::getKey).filter(ReservedNames::contains).toList());
     }
 
-    public static ObjectNode pipeline(JsonNode pipeline) {
-        return copy(pipeline).remove(NOTES);
+    /** Normalizes a pipeline, a stored script or a synonym set. */
+    static ObjectNode shared(String path, JsonNode definition) {
+        if (SynonymSets.isSet(path)) {
+            return SynonymSets.normalize(definition);
+        }
+        return ClusterMetadata.isScript(path) ? script(definition) : copy(definition).remove(NOTES);
+    }
+
+    /** The content type decides how a search template escapes its parameters. Each version spells JSON differently. */
+    private static ObjectNode script(JsonNode script) {
+        var kept = copy(script).retain("lang", "source");
+        String type = script.at("/options/content_type").asText("application/json");
+        return type.startsWith("application/json") ? kept : kept.put("content_type", type);
+    }
+
+    /** Returns the digest of a pipeline, a stored script or a synonym set. It is equal if they have the same effect. */
+    public static long digest(String path, JsonNode definition) {
+        return digest(shared(path, Sources.asTree(definition)));
+    }
+
+    /** Returns the digest of a normalized definition. Replication stores it, so it must never change. */
+    public static long digest(JsonNode normalized) {
+        return Digester.PLAIN.digest(normalized.toString().getBytes(UTF_8)).digest();
     }
 
     /** Returns whether the engine installed this template or pipeline. Built-in definitions differ between versions. */
     public static boolean isBuiltIn(JsonNode definition) {
         return definition.at("/_meta/managed").asBoolean() && definition.at("/_meta/package").isMissingNode();
+    }
+
+    /** Kibana also labels the pipelines that it creates for a user's index as built-in, but adds its own name. */
+    public static boolean isOfTheEngine(JsonNode definition) {
+        return isBuiltIn(definition) && definition.at("/_meta/managed_by").isMissingNode();
     }
 
     private static ObjectNode copy(JsonNode node) {

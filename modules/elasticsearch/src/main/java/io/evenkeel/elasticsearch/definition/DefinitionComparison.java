@@ -3,6 +3,7 @@ package io.evenkeel.elasticsearch.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
@@ -25,8 +26,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the definitions in two clusters: the mappings, settings and aliases of some indices, the templates and
- * pipelines that they use, and the stored scripts, users and roles.
+ * Compares the definitions in two clusters: the mappings, settings and aliases of some indices, the templates that they
+ * use, the {@linkplain SharedComparison shared definitions}, and the users and roles.
  *
  * <p>
  * Both users need {@code view_index_metadata} on the indices. Anything else that they may not read is skipped, and
@@ -60,9 +61,7 @@ public final class DefinitionComparison {
     private final PerClusterSettings ownOfStandby;
     private final List<DefinitionDifference> found = new ArrayList<>();
     private final List<String> notCompared = new ArrayList<>();
-    /**
-     * The templates and pipelines that were already compared. Many indices share them, and each is compared only once.
-     */
+    /** The templates that were already compared. Many indices share them, and each is compared only once. */
     private final Set<String> visited = new HashSet<>();
 
     public DefinitionComparison(ClusterClient primary, ClusterClient standby) {
@@ -100,12 +99,11 @@ public final class DefinitionComparison {
      */
     public Result compare(List<String> names) throws ClusterException {
         var result = compareIndices(names);
-        compareMetadata(result.indices());
         compareAccounts();
         return new Result(result.indices(), result.unmatched(), found, notCompared);
     }
 
-    /** Compares only the mappings, settings and aliases, which include all differences that break searches. */
+    /** Compares everything but the users and roles. */
     public Result compareIndices(List<String> names) throws ClusterException {
         var matches = new TreeMap<String, IndexMatch>();
         var unmatched = new ArrayList<String>();
@@ -121,6 +119,7 @@ public final class DefinitionComparison {
             compareIndex(match, matches.values());
         }
         found.removeIf(difference -> ownOfPrimary.ignores(difference) || ownOfStandby.ignores(difference));
+        compareMetadata(names, matches.values());
         found.sort(Comparator.comparing(difference -> !difference.breaksSearches()));
         return new Result(List.copyOf(matches.values()), unmatched, found, notCompared);
     }
@@ -188,7 +187,7 @@ public final class DefinitionComparison {
         }
     }
 
-    private void compareMetadata(Collection<IndexMatch> matches) throws ClusterException {
+    private void compareMetadata(List<String> names, Collection<IndexMatch> matches) throws ClusterException {
         List<ClusterMetadata> both;
         try {
             both = List.of(ClusterMetadata.read(primary), ClusterMetadata.read(standby));
@@ -200,28 +199,50 @@ public final class DefinitionComparison {
                     + failed.getMessage());
             return;
         }
+        var shared = new SharedComparison(new SharedComparison.Side(primary, ownOfPrimary, both.getFirst()),
+                new SharedComparison.Side(standby, ownOfStandby, both.getLast()), found, notCompared);
         for (var match : matches) {
             var differences = new Differences(match.asked(), found);
             for (var cluster : both) {
-                var used = match.sides()
-                        .flatMap(side -> Stream.concat(ClusterMetadata.findPipelines(side.settings()),
-                                cluster.findTemplates(side.settings().path("provided_name").asText().startsWith(".ds-")
-                                        ? match.name()
-                                        : side.newest())));
-                cluster.withDependencies(used).forEach(path -> compareDefinition(differences, path, both));
+                cluster.withDependencies(match.sides().flatMap(side -> findTemplates(cluster, match, side)))
+                        .stream()
+                        .filter(ClusterMetadata::isTemplate)
+                        .forEach(path -> compareTemplate(differences, path, both));
             }
+            shared.addUsers(match.asked(), findUsed(both.getFirst(), match, match.primary()),
+                    findUsed(both.getLast(), match, match.standby()));
         }
-        var scripts = new Differences(null, found);
-        var own = both.getFirst().scripts();
-        var theirs = both.getLast().scripts();
-        Differences.keys(own, theirs)
-                .stream()
-                .filter(id -> !ownOfPrimary.ignores("scripts." + id) && !ownOfStandby.ignores("scripts." + id))
-                .forEach(id -> scripts.compareCode("scripts." + id, own.path(id), theirs.path(id)));
+        for (String name : names) {
+            shared.addUsers(name, findInside(both.getFirst(), name), findInside(both.getLast(), name));
+        }
+        shared.compare();
     }
 
-    /** Compares a template or a pipeline. */
-    private void compareDefinition(Differences differences, String path, List<ClusterMetadata> both) {
+    private static Stream<String> findTemplates(ClusterMetadata cluster, IndexMatch match, IndexGroup side) {
+        return cluster.findTemplates(
+                side.settings().path("provided_name").asText().startsWith(".ds-") ? match.name() : side.newest());
+    }
+
+    /** Returns the paths of what the settings of an index name, and of its templates. */
+    private static Stream<String> findUsed(ClusterMetadata cluster, IndexMatch match, @Nullable IndexGroup side) {
+        return side == null
+                ? Stream.empty()
+                : Stream.concat(ClusterMetadata.findNamed(side.settings()), findTemplates(cluster, match, side));
+    }
+
+    /** Returns the templates for future indices that this name or pattern selects. */
+    private static Stream<String> findInside(ClusterMetadata cluster, String name) {
+        var selected = IndexPattern.parse(name);
+        return cluster.listTemplates()
+                .filter(path -> !cluster.find(path).has("data_stream")
+                        && !ReservedNames.contains(ClusterMetadata.nameOf(path))
+                        && cluster.patternsOf(path)
+                                .stream()
+                                .allMatch(pattern -> IndexPattern.matches(selected.inclusion(), pattern)
+                                        && !selected.excludes(pattern)));
+    }
+
+    private void compareTemplate(Differences differences, String path, List<ClusterMetadata> both) {
         var own = both.getFirst().find(path);
         var theirs = both.getLast().find(path);
         if (!visited.add(path)
@@ -230,8 +251,6 @@ public final class DefinitionComparison {
         }
         if (own.isMissingNode() || theirs.isMissingNode()) {
             differences.add(path, presence(own), presence(theirs), false);
-        } else if (ClusterMetadata.isPipeline(path)) {
-            differences.compareCode(path, Canonical.pipeline(own), Canonical.pipeline(theirs));
         } else {
             var settings = PerClusterSettings.hide(Canonical.content(own).at("/settings/index"),
                     ownOfPrimary.find(both.getFirst().findScope(path)), Canonical.content(theirs).at("/settings/index"),

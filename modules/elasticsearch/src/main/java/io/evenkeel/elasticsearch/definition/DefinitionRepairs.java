@@ -13,7 +13,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks whether an operator has repaired a missing alias or a field type in one cluster, while the other cluster
+ * Checks whether an operator has repaired a difference that breaks searches in one cluster, while the other cluster
  * cannot be read. The reference is the value that a {@link DefinitionComparison} last found in the other cluster. Not
  * reusable.
  */
@@ -30,8 +30,8 @@ public final class DefinitionRepairs {
     /**
      * Returns the differences that are repaired in this cluster. If a request fails, the remaining ones are not.
      *
-     * @param breaking missing aliases and differing field types
-     * @param wanted returns the value in the other cluster, or null if that cluster is the one that lacks the alias
+     * @param breaking the differences that break searches
+     * @param wanted returns the value in the other cluster, or null if that cluster is the one that lacks it
      */
     public List<DefinitionDifference> find(List<DefinitionDifference> breaking,
             Function<DefinitionDifference, @Nullable String> wanted) {
@@ -50,6 +50,10 @@ public final class DefinitionRepairs {
     }
 
     private boolean isRepaired(DefinitionDifference found, String wanted) throws ClusterException {
+        if (SharedComparison.isShared(found)) {
+            var definition = ClusterMetadata.read(cluster).findOrRead(found.path(), cluster);
+            return SharedComparison.describe(found.path(), definition).asText().equals(wanted);
+        }
         var parts = found.path().split(DefinitionComparison.AFTER_INDEX, 2);
         String asked = found.index();
         if (asked == null || parts.length < 2) {

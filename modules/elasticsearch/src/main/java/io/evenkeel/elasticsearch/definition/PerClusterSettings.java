@@ -93,13 +93,17 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
         }
     }
 
-    /** Returns whether differences in a definition are known and intended. */
-    boolean ignores(String path) {
-        return ignoredDefinitions.stream().anyMatch(pattern -> IndexPattern.matches(pattern, path));
+    /** Returns whether this pipeline, stored script or synonym set is neither copied nor compared. */
+    public boolean ignores(String path) {
+        return !ClusterMetadata.isTemplate(path)
+                && ignoredDefinitions.stream().anyMatch(pattern -> IndexPattern.matches(pattern, path));
     }
 
-    /** Returns whether this is an intended difference in an alias or a field of an index. */
+    /** Returns whether this is an intended difference in a shared definition, or in an alias or a field of an index. */
     public boolean ignores(DefinitionDifference found) {
+        if (SharedComparison.isShared(found)) {
+            return ignores(found.path());
+        }
         var parts = found.path().split(DefinitionComparison.AFTER_INDEX, 2);
         if (found.index() == null || parts.length < 2) {
             return false;

@@ -111,10 +111,14 @@ final class PrepareFaultIT {
     }
 
     private int status(ClusterCredentials auth, String method, String path) throws Exception {
+        return status(auth, method, path, "{}");
+    }
+
+    private int status(ClusterCredentials auth, String method, String path, String body) throws Exception {
         var request = HttpRequest.newBuilder(clusters.primary().url().resolve(path))
                 .header("Authorization", auth.authorization())
                 .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString("{}"));
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
         try (var http = NodeCredentials.http().build()) {
             return http.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
         }
@@ -145,6 +149,25 @@ final class PrepareFaultIT {
         assertThat(status(auth("agent"), "POST", "/shop-1/_search")).isEqualTo(200);
         assertThat(status(auth("agent"), "PUT", "/shop-1/_doc/2")).isEqualTo(403);
         assertThat(status(auth("admin"), "PUT", clusters.rolePath("more"))).isEqualTo(403);
+    }
+
+    /** Our builds can store neither a script nor a synonym set, but they check the privilege first. */
+    @Test
+    void onlyTheManageUserMayChangeScriptsAndSynonymSets() throws Exception {
+        prepare(FILE);
+        String script = "{\"script\": {\"lang\": \"none\", \"source\": \"1\"}}";
+        String set = "{\"synonyms_set\": [{\"synonyms\": \"tv, television\"}]}";
+
+        assertThat(status(auth("agent"), "PUT", "/_scripts/rank", script)).isEqualTo(403);
+        assertThat(status(auth("manage"), "PUT", "/_scripts/rank", script)).isNotEqualTo(403);
+        assertThat(status(auth("manage"), "DELETE", "/_scripts/rank", "")).isNotEqualTo(403);
+        if (!engine.isOpenSearch()) {
+            assertThat(status(auth("writer"), "GET", "/_synonyms/words", "")).isEqualTo(403);
+            assertThat(status(auth("agent"), "GET", "/_synonyms/words", "")).isEqualTo(404);
+            assertThat(status(auth("manage"), "GET", "/_synonyms/words", "")).isEqualTo(404);
+            assertThat(status(auth("agent"), "PUT", "/_synonyms/words", set)).isEqualTo(403);
+            assertThat(status(auth("manage"), "PUT", "/_synonyms/words", set)).isNotEqualTo(403);
+        }
     }
 
     @Test

@@ -91,6 +91,32 @@ final class BrokenSearchesFaultIT extends ShopFixture {
     }
 
     @Test
+    void aPipelineBlocksOnlyIfAnIndexOrATemplateNamesItAndUntilItIsRepaired() throws Exception {
+        for (var cluster : List.of(PRIMARY, STANDBY)) {
+            for (String id : List.of("@-of-index", "@-of-template", "@-of-requests")) {
+                shop.putPipeline(cluster, id, cluster.value());
+            }
+            shop.call(cluster, "PUT", "/@/_settings", "{'default_pipeline': '@-of-index'}");
+            shop.call(cluster, "PUT", "/_index_template/@",
+                    "{'index_patterns': ['@-next-*'], 'template': {'settings': {'default_pipeline': '@-of-template'}}}");
+        }
+        String ofIndex = shop.expand("pipelines.@-of-index");
+        String ofTemplate = shop.expand("pipelines.@-of-template");
+
+        var known = compare(config(shop.url(PRIMARY), IGNORED));
+
+        assertThat(known).filteredOn(DefinitionDifference::breaksStandby)
+                .map(DefinitionDifference::path)
+                .containsExactly(ofIndex, ofTemplate);
+        assertThat(known).anyMatch(found -> found.path().startsWith(shop.expand("pipelines.@-of-requests")));
+        assertThat(warnings(IGNORED)).anyMatch(text -> text.contains("does not fail over") && text.contains(ofIndex));
+        assertThat(findRepairedWithoutPrimary(known, "")).isEmpty();
+        assertThat(findRepairedWithoutPrimary(known, ofTemplate)).containsOnly(ofTemplate);
+        shop.putPipeline(STANDBY, "@-of-index", PRIMARY.value());
+        assertThat(findRepairedWithoutPrimary(known, "")).containsOnly(ofIndex);
+    }
+
+    @Test
     void doctorNamesBothUnlessTheyAreIgnored() throws Exception {
         assertThat(warnings("")).anySatisfy(text -> assertThat(text).contains("does not fail over to standby",
                 "aliases." + shop.name + "-live", "id.type is keyword in primary, and long in standby"));

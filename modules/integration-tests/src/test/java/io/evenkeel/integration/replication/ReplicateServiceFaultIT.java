@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -71,6 +72,35 @@ final class ReplicateServiceFaultIT extends ShopServiceFixture {
         assertThat(commands.replicate(2, "--once", "--resync", "@")).contains("evenkeel rewind @ --resync @");
         assertThat(shop.alias("@-new")).containsExactly("@");
         assertThat(shop.documents(STANDBY, "@")).hasSize(10);
+    }
+
+    @Test
+    @Tag("on-elasticsearch-8")
+    void pipelinesFollowTheActiveClusterAndAnUnreplicatedChangeIsKeptUntilItIsAdopted() throws Exception {
+        for (String id : List.of("@-changed", "@-deleted", "@-unreplicated")) {
+            shop.putPipeline(PRIMARY, id, "first");
+        }
+        var writer = start(10);
+        await().atMost(Shop.LIMIT).until(() -> shop.readPipeline(STANDBY, "@-unreplicated").equals("first"));
+        writer.stop(Shop.LIMIT);
+        shop.putPipeline(PRIMARY, "@-unreplicated", "late");
+        service.moveTo(STANDBY, AUTOMATIC);
+        shop.putPipeline(STANDBY, "@-changed", "second");
+        shop.call(STANDBY, "DELETE", "/_ingest/pipeline/@-deleted", "");
+        service.rewind(0, " --yes");
+        service.startWriter();
+
+        await().atMost(Shop.LIMIT)
+                .untilAsserted(() -> assertThat(service.read(PRIMARY).problems())
+                        .anyMatch(problem -> problem.reason().contains(shop.expand("pipelines.@-unreplicated"))));
+
+        assertThat(shop.readPipeline(PRIMARY, "@-changed")).isEqualTo("second");
+        assertThat(shop.readPipeline(PRIMARY, "@-deleted")).isEmpty();
+        assertThat(service.rewind(0, " --adopt pipelines.@-un*").path("definitions")).hasSize(1);
+        assertThat(shop.readPipeline(PRIMARY, "@-unreplicated")).isEqualTo("late");
+        service.rewind(0, " --adopt pipelines.@-un* --yes");
+        assertThat(shop.readPipeline(PRIMARY, "@-unreplicated")).isEqualTo("first");
+        service.rewind(1, " --adopt pipelines.mistyped --yes");
     }
 
     @Test

@@ -320,8 +320,7 @@ final class CompareClustersFaultIT {
             assertThat(report(1).uncopied()).extracting(UncopiedDefinitions.Definition::path)
                     .containsExactly("pipelines." + shop);
             assertThat(report(1, "--ignore-definition", "pipelines." + shop).definitions())
-                    .as("a pipeline that an index names cannot be ignored")
-                    .anyMatch(found -> found.path().equals("pipelines." + shop));
+                    .noneMatch(found -> found.path().equals("pipelines." + shop));
         } finally {
             call(PRIMARY, "PUT", "/" + shop + "/_settings", "{'default_pipeline': null}");
             call(PRIMARY, "DELETE", "/_ingest/pipeline/" + shop, "");

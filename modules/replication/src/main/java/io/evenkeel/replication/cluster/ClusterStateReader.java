@@ -5,6 +5,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
+import io.evenkeel.elasticsearch.definition.SynonymSets;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
@@ -44,8 +45,9 @@ public final class ClusterStateReader {
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
     private static final String ROUTING =
             "routing_table.indices.*.shards.*.primary,routing_table.indices.*.shards.*.state";
-    private static final String PIPELINES =
-            "metadata.indices.*.settings.index.*_pipeline,metadata.indices.*.settings.index.search";
+    private static final String NAMED =
+            "metadata.indices.*.settings.index.*_pipeline,metadata.indices.*.settings.index.search,"
+                    + SynonymSets.SETTINGS;
     /**
      * How long a cluster state version is rejected for being lower than one seen before. A master removes a node that
      * lags for 90 s. So a version that stays lower for longer means that the cluster has started from an older disk,
@@ -180,8 +182,8 @@ public final class ClusterStateReader {
     }
 
     /**
-     * Reads the templates and pipelines. They are at least as recent as any catalog that was read before, so a missing
-     * template has really been deleted.
+     * Reads the templates, pipelines and stored scripts. They are at least as recent as any catalog that was read
+     * before, so a missing template has really been deleted.
      */
     public ClusterMetadata readTemplates() throws ClusterException {
         return new ClusterMetadata(readMetadata("", ClusterMetadata.FIELDS).path("metadata"));
@@ -228,17 +230,17 @@ public final class ClusterStateReader {
     }
 
     /**
-     * Returns the ingest and search pipelines that the settings of each index refer to, as {@linkplain ClusterMetadata
+     * Returns the pipelines and synonym sets that the settings of each index refer to, as {@linkplain ClusterMetadata
      * paths} such as {@code pipelines.enrich}.
      *
      * @param indices names or patterns
      */
-    public Map<String, List<String>> readPipelines(Collection<String> indices) throws ClusterException {
+    public Map<String, List<String>> readNamed(Collection<String> indices) throws ClusterException {
         var found = new TreeMap<String, List<String>>();
         for (String path : ReplicatedCluster.paths(indices)) {
-            readMetadata(path, PIPELINES).at("/metadata/indices")
+            readMetadata(path, NAMED).at("/metadata/indices")
                     .forEachEntry((name, index) -> found.put(name,
-                            ClusterMetadata.findPipelines(index.at("/settings/index")).toList()));
+                            ClusterMetadata.findNamed(index.at("/settings/index")).toList()));
         }
         return found;
     }

@@ -50,6 +50,11 @@ public record Clusters(ReplicatedCluster source, ReplicatedCluster target, State
                 : EffectiveSettings.forExistingCopy(wanted, copy);
     }
 
+    /** Returns whether the settings of either cluster leave out this pipeline, stored script or synonym set. */
+    public boolean ignores(String path) {
+        return source.ownSettings().ignores(path) || target.ownSettings().ignores(path);
+    }
+
     /**
      * Returns why the copy may lack documents of its source, or empty if it has all of them. Either index may be
      * closed. Read-only.

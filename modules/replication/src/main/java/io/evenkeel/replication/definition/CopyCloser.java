@@ -117,6 +117,7 @@ public final class CopyCloser {
         }
         String need = "the copy must be closed to change " + describe(changes);
         requirePermit(need);
+        DefinitionWriter.createSynonymSets(clusters, wanted, events);
         requireReopenable(actual, wanted, need);
         requireMayOpen(copy);
         try (var withdrawal = permit.withdrawFallback(copy.name())) {

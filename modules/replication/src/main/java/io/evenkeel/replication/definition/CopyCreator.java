@@ -115,6 +115,7 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         if (link == null) {
             return;
         }
+        DefinitionWriter.createSynonymSets(clusters, definition, events);
         var copy = createIndex(step.source(), definition);
         if (clusters.target().readStats(copy).stream().anyMatch(shard -> shard.maxSeqNo() >= 0)) {
             if (link.equals(clusters.store().readRegistry().links().get(name))) {

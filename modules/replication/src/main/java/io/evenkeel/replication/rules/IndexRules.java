@@ -158,6 +158,11 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         return ignored;
     }
 
+    /** Returns the names of the indices whose copies follow the source. */
+    public List<String> findFollowed() {
+        return names().stream().filter(name -> next(name, _ -> true) instanceof Step.Follow).toList();
+    }
+
     /**
      * Returns the next step for an index.
      *

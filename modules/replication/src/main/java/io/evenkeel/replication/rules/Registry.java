@@ -14,26 +14,28 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The record of everything that replication has created in a target: copies, retired copies, templates and pipelines.
- * It is stored as a single document in the target, so each change is atomic. Immutable.
+ * The record of everything that replication has created in a target: copies, retired copies and definitions. It is
+ * stored as a single document in the target, so each change is atomic. Immutable.
  *
  * <p>
  * Methods that take an {@code expected} value work like compare-and-set. They return the registry unchanged if another
  * process got there first.
  *
  * @param links the followed indices, by name
- * @param definitions the digests of the last two versions that replication has written of each template or pipeline, by
- *     its path
+ * @param definitions the digest of the version that replication has written of each definition, by its path. Until a
+ *     replacement has succeeded, the digest of the old version comes first
  * @param closures the copies that replication has closed, by name
+ * @param definitionSources the UUID of the cluster from which each definition was copied, by its path. A path is absent
+ *     until the definition has arrived. Null if an older version of Evenkeel has written the registry
  */
 public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retired, Map<String, List<Long>> definitions,
-        Map<String, Closure> closures) {
+        Map<String, Closure> closures, @Nullable Map<String, String> definitionSources) {
 
     /** The hidden index that stores the registry and the positions. */
     public static final String INDEX = ReservedNames.REPLICATION_STATE;
     /** The hidden index in which a rewind saves the writes that it undoes. */
     public static final String UNREPLICATED = ReservedNames.UNREPLICATED_WRITES;
-    public static final Registry EMPTY = new Registry(Map.of(), List.of(), Map.of(), Map.of());
+    public static final Registry EMPTY = new Registry(Map.of(), List.of(), Map.of(), Map.of(), null);
 
     public Registry {
         requireNonNull(links);
@@ -54,7 +56,7 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
                 retired.stream()
                         .map(copy -> hasReturned && copy.name().equals(name) ? copy.awaitingSuccessor(true) : copy)
                         .toList(),
-                definitions, closures);
+                definitions, closures, definitionSources);
     }
 
     /** Records that an alias is about to move, so that a rewind does not take the move for an unreplicated change. */
@@ -68,7 +70,7 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
             moving.add(point.alias());
             return link.withAliases(link.aliases(), moving);
         });
-        return new Registry(changed, retired, definitions, closures);
+        return new Registry(changed, retired, definitions, closures, definitionSources);
     }
 
     /** Adds a retired copy, unless another process has changed its entry or has already retired it. */
@@ -78,7 +80,7 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
         }
         var all = new ArrayList<>(retired);
         all.add(copy);
-        return new Registry(links, List.copyOf(all), definitions, closures);
+        return new Registry(links, List.copyOf(all), definitions, closures, definitionSources);
     }
 
     /**
@@ -89,11 +91,12 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
     public Registry changeRetired(String uuid, UnaryOperator<RetiredCopy> change) {
         return new Registry(links,
                 retired.stream().map(copy -> copy.uuid().equals(uuid) ? change.apply(copy) : copy).toList(),
-                definitions, closures);
+                definitions, closures, definitionSources);
     }
 
     public Registry forget(RetiredCopy copy) {
-        return new Registry(links, retired.stream().filter(each -> !each.equals(copy)).toList(), definitions, closures);
+        return new Registry(links, retired.stream().filter(each -> !each.equals(copy)).toList(), definitions, closures,
+                definitionSources);
     }
 
     /** @param uuid the UUID that the copy had under its original name */
@@ -101,20 +104,38 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
         return retired.stream().filter(copy -> copy.uuid().equals(uuid)).findFirst();
     }
 
-    /** Returns whether replication has written this version of a template or a pipeline. */
+    /** Returns whether this target has a copy of an index of the cluster with this UUID. */
+    boolean follows(String cluster) {
+        return links.values().stream().anyMatch(link -> link.sourceCluster().equals(cluster));
+    }
+
+    /** Returns whether replication has written this version of a definition, or has tried to. */
     public boolean hasWritten(String path, long digest) {
         return definitions.getOrDefault(path, List.of()).contains(digest);
     }
 
+    /** Returns whether this version of a definition has arrived from this cluster, and was the last one to be sent. */
+    public boolean hasCopied(String path, long digest, String cluster) {
+        return List.of(digest).equals(definitions.get(path)) && cluster.equals(findSource(path));
+    }
+
+    /** Returns the UUID of the cluster from which a definition was copied, or null if that is not known. */
+    public @Nullable String findSource(String path) {
+        return definitionSources == null ? null : definitionSources.get(path);
+    }
+
     /**
-     * Returns a registry that records which versions of a template or ingest pipeline replication has written.
+     * Returns a registry that records which versions of a definition replication has written.
      *
-     * @param digests null if replication has deleted the template
+     * @param digests null if replication has deleted the definition
+     * @param source see {@link #findSource}
      */
-    public Registry withDefinition(String path, @Nullable List<Long> digests) {
+    public Registry withDefinition(String path, @Nullable List<Long> digests, @Nullable String source) {
         var changed = new TreeMap<>(definitions);
         changed.compute(path, (_, _) -> digests);
-        return new Registry(links, retired, changed, closures);
+        var sources = new TreeMap<>(Objects.requireNonNullElse(definitionSources, Map.of()));
+        sources.compute(path, (_, _) -> source);
+        return new Registry(links, retired, changed, closures, sources);
     }
 
     public Optional<Closure> findClosure(IndexMetadata copy) {
@@ -133,7 +154,7 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
     public Registry withClosure(String name, @Nullable Closure closure) {
         var changed = new TreeMap<>(closures);
         changed.compute(name, (_, _) -> closure);
-        return new Registry(links, retired, definitions, changed);
+        return new Registry(links, retired, definitions, changed, definitionSources);
     }
 
     /** Removes a closure, unless another process has replaced it. */

@@ -8,6 +8,7 @@ import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
@@ -46,7 +47,8 @@ record CatchUp(Clusters clusters, Selection selection) {
                 return Optional.of(name + ": " + missing.get());
             }
         }
-        return Optional.empty();
+        var outdated = new DefinitionCopy(clusters, selection, rules.findFollowed(), true).copy(true).outdated();
+        return outdated.isEmpty() ? Optional.empty() : Optional.of(outdated.getFirst() + " is not copied yet");
     }
 
     private Optional<String> findMissing(IndexMetadata source, IndexMetadata copy) throws ClusterException {

@@ -16,6 +16,7 @@ import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
+import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.rules.ReplicationReport;
@@ -107,6 +108,14 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, R
         return new StoredDirection(
                 new CatalogReader(from(active, InstantSource.system()), selection(), Set.of()).read(),
                 new StateStore(cluster(active).client()).readRegistry(), hadWriter);
+    }
+
+    /** {@linkplain DefinitionCopy#adopt Hands definitions of the passive cluster over} to replication. */
+    public DefinitionCopy.Result adopt(ClusterId active, List<String> patterns, boolean isDryRun)
+            throws ClusterException {
+        var both = from(active, InstantSource.system());
+        var rules = new CatalogReader(both, selection(), Set.of()).read();
+        return new DefinitionCopy(both, selection(), rules.findFollowed(), isDryRun).adopt(patterns);
     }
 
     /** Removes the saved unreplicated writes of one index from both clusters. */

@@ -11,6 +11,7 @@ import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationException;
 import io.evenkeel.replication.rules.ReplicationReport;
 import java.util.Map;
@@ -43,8 +44,8 @@ final class StoredJsonTest {
                     {"links": {"shop-2": LINK}, "definitions": {"templates.shop": [1]}, "retired": [
                       {"name": "shop-1", "uuid": "u", "at": "2027-01-01T00:00:00Z", "deleted": LINK, "mayExpire": true,
                        "awaitsSuccessor": false MORE}],
-                     "closures": {"shop-2": {"uuid": "t", "at": "2027-01-01T00:00:00Z", "undo": null MORE}} MORE}""",
-            "report",
+                     "closures": {"shop-2": {"uuid": "t", "at": "2027-01-01T00:00:00Z", "undo": null MORE}},
+                     "definitionSources": {"templates.shop": "c"} MORE}""", "report",
             """
                     {"at": "2027-01-01T00:00:00Z", "selection": ["shop*"], "hasCaughtUp": true,
                      "problems": [{"state": "STOPPED", "index": "shop", "reason": "any text" MORE}],
@@ -86,6 +87,14 @@ final class StoredJsonTest {
         var value = read(document(type, ", \"added\": {\"list\": [1]}"), StoredJson.TYPES.get(type));
 
         assertThat(Json.tree(new String(StoredJson.write(value), UTF_8))).isEqualTo(Json.tree(document(type, "")));
+    }
+
+    @Test
+    void aRegistryWithoutTheSourcesOfItsDefinitionsOpensWhole() throws ReplicationException {
+        var registry = read(document("registry", "").replace("definitionSources", "absent"), Registry.class);
+
+        assertThat(registry.hasWritten("templates.shop", 1)).isTrue();
+        assertThat(registry.findSource("templates.shop")).isNull();
     }
 
     @Test

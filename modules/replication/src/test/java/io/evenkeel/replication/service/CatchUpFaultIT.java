@@ -57,6 +57,21 @@ final class CatchUpFaultIT extends ShopFixture {
     }
 
     @Test
+    void aChangedPipelineDelaysASwitchOnlyIfAnIndexNamesIt() throws ClusterException {
+        shop.putPipeline(PRIMARY, "@", "old");
+        shop.call(PRIMARY, "PUT", "/@", "{'settings': {'default_pipeline': '@'}}");
+        replication.catchUp();
+        shop.putPipeline(PRIMARY, "@-of-requests", "new");
+        assertThat(findMissing()).isEmpty();
+
+        shop.putPipeline(PRIMARY, "@", "new");
+        assertThat(findMissing()).isPresent();
+
+        replication.catchUp();
+        assertThat(findMissing()).isEmpty();
+    }
+
+    @Test
     void anAliasWithAReservedNameDoesNotDelayASwitch() throws ClusterException {
         shop.create("@", 1, "'aliases': {'.@': {}}");
         replication.catchUp();

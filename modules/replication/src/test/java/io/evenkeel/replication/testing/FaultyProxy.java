@@ -33,6 +33,14 @@ public final class FaultyProxy implements AutoCloseable {
         int apply(String path, Runnable forward) throws InterruptedException;
     }
 
+    /** Imitates an API that our builds of the engines lack. */
+    @FunctionalInterface
+    public interface Api {
+
+        /** Returns empty to forward the request. */
+        Optional<Answer> respond(String method, String path, String body);
+    }
+
     public record Answer(int status, String body) {
 
         public static Answer of(HttpResponse<String> response) {
@@ -48,6 +56,7 @@ public final class FaultyProxy implements AutoCloseable {
     public volatile Fault fault = NONE;
     /** Replaces the answer to each request whose path starts with the key. */
     public final Map<String, Answer> answers = new ConcurrentHashMap<>();
+    public volatile Api api = (_, _, _) -> Optional.empty();
 
     /** Changes the body of each response of the cluster. The text has one character per byte. */
     public volatile UnaryOperator<String> rewrite = UnaryOperator.identity();
@@ -85,7 +94,9 @@ public final class FaultyProxy implements AutoCloseable {
         if (status == DROP) {
             return;
         }
-        var replaced = status == 0 ? findAnswer(path) : Optional.of(new Answer(status, "{}"));
+        var replaced = status == 0
+                ? findAnswer(path).or(() -> api.respond(exchange.getRequestMethod(), path, new String(body, UTF_8)))
+                : Optional.of(new Answer(status, "{}"));
         if (replaced.isPresent()) {
             exchange.sendResponseHeaders(replaced.get().status(), 0);
             exchange.getResponseBody().write(replaced.get().body().getBytes(UTF_8));

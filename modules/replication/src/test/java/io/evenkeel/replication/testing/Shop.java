@@ -49,11 +49,12 @@ public final class Shop implements AutoCloseable {
     /** From replicate.md. */
     private static final String SOURCE_ROLE =
             """
-                    {'cluster': ['monitor'],
+                    {'cluster': ['monitor', 'cluster:admin/synonyms/get'],
                      'indices': [{'names': ['shop-*'], 'privileges': ['read', 'monitor', 'view_index_metadata', 'maintenance']}]}""";
     private static final String TARGET_ROLE =
             """
-                    {'cluster': ['monitor', 'manage_index_templates', 'manage_pipeline'],
+                    {'cluster': ['monitor', 'manage_index_templates', 'manage_pipeline', 'cluster:admin/script/put',
+                                 'cluster:admin/script/delete', 'cluster:admin/synonyms/get', 'cluster:admin/synonyms/put'],
                      'indices': [{'names': ['shop-*', 'evenkeel-replication', 'evenkeel-retired-*'], 'privileges': ['manage', 'read', 'write']}]}""";
 
     public final String name = "shop-" + UUID.randomUUID().toString().substring(0, 8);
@@ -166,6 +167,19 @@ public final class Shop implements AutoCloseable {
             assertThat(status).as("the primary stores the document, or rejects its content").isIn(200, 201, 400);
             return status != 400;
         }
+    }
+
+    /** Stores an ingest pipeline that sets this field. Our builds of the two engines have no processor in common. */
+    public void putPipeline(ClusterId cluster, String id, String field) {
+        String processor = TwoClusters.hasAllModules()
+                ? "{'set': {'field': '%s', 'value': 1}}"
+                : "{'set_security_user': {'field': '%s'}}";
+        call(cluster, "PUT", "/_ingest/pipeline/" + id, "{'processors': [" + processor.formatted(field) + "]}");
+    }
+
+    /** Returns the field of {@link #putPipeline}, or an empty string if the cluster lacks that pipeline. */
+    public String readPipeline(ClusterId cluster, String id) {
+        return get(cluster, "/_ingest/pipeline/" + id).findPath("field").asText();
     }
 
     /** Counts the documents after a refresh. */
@@ -327,7 +341,7 @@ public final class Shop implements AutoCloseable {
         for (var cluster : TwoClusters.BOTH) {
             get(cluster, "/@*,evenkeel-*/_settings/index.uuid?expand_wildcards=all").forEachEntry(
                     (index, _) -> Indices.send(url(cluster), "DELETE", "/" + URLEncoder.encode(index, UTF_8), ""));
-            // Replication and comparisons would report these in later tests.
+            // Replication would copy these in later tests.
             Stream.of("/_ingest/pipeline/@*", "/_search/pipeline/@*", "/_scripts/@")
                     .forEach(path -> Indices.send(url(cluster), "DELETE", expand(path), ""));
         }

@@ -16,6 +16,7 @@ import io.evenkeel.elasticsearch.compare.DirectComparisons;
 import io.evenkeel.elasticsearch.compare.IndexResult;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.Plan;
@@ -24,6 +25,7 @@ import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.Permit;
 import io.evenkeel.replication.rewind.Rewind;
 import io.evenkeel.replication.rewind.WriteRecovery;
@@ -104,6 +106,21 @@ public final class ShopReplication {
 
     private PerClusterSettings ownSettings(ClusterId cluster) {
         return ownSettings.getOrDefault(cluster, PerClusterSettings.NONE);
+    }
+
+    /** As {@code --ignore-definition} does, from now on. */
+    public void ignore(String pattern) {
+        ownSettings = Map.of(STANDBY, new PerClusterSettings(List.of(), List.of(shop.expand(pattern))));
+    }
+
+    /** As {@code --adopt} does. */
+    public DefinitionCopy.Result adopt(String pattern) throws ClusterException {
+        try (var source = connectToSource();
+                var target = connectToTarget();
+                var replicator = new Replicator(new ReplicatedCluster(source), new ReplicatedCluster(target),
+                        ReplicatorMain.settings(patterns, List.of()), InstantSource.system(), this::note)) {
+            return replicator.adopt(List.of(shop.expand(pattern)), false);
+        }
     }
 
     /** The same with other patterns. */
@@ -242,6 +259,14 @@ public final class ShopReplication {
                     .compare(patterns);
         } catch (ClusterException failed) {
             throw new AssertionError(failed);
+        }
+    }
+
+    /** Returns what {@code evenkeel compare} lists with the command that copies it. */
+    public List<UncopiedDefinitions.Definition> findUncopied() {
+        try (var source = connectToSource(); var target = connectToTarget()) {
+            return UncopiedDefinitions.read(source, ownSettings(shop.sourceId()), target, ownSettings(shop.targetId()))
+                    .found();
         }
     }
 

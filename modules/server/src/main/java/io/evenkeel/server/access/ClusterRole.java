@@ -12,7 +12,8 @@ import java.util.Locale;
 public enum ClusterRole {
     AGENT("the agent user", "clusters[].user", grant(Scope.CANARY, "read", "monitor"),
             grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot"),
-            grant(Scope.DIRECT, "read monitor view_index_metadata"), grant(Scope.POSITIONS, "read")),
+            grant(Scope.DIRECT, "read monitor view_index_metadata"),
+            grant(Scope.REPLICATED, "read", "cluster:admin/synonyms/get"), grant(Scope.POSITIONS, "read")),
     /**
      * The cluster privilege {@code manage} can read any index by snapshot and restore. Only node replacement needs it,
      * to exclude a node from shard allocation. Write blocks are recorded in a component template.
@@ -24,8 +25,14 @@ public enum ClusterRole {
     WRITER("the writer user", "writer.clusters.ID.user",
             grant(Scope.QUEUED, "read write monitor view_index_metadata maintenance"),
             grant(Scope.REPLICATED, "write")),
+    /**
+     * Stored scripts and synonym sets are granted by action. Scripts have no privilege short of {@code manage}, and
+     * Elasticsearch before 8.10 rejects a role with {@code manage_search_synonyms}.
+     */
     MANAGE("the manage user", "writer.clusters.ID.manage", grant(Scope.QUEUED, "manage read write", "manage"),
-            grant(Scope.REPLICATED, "manage read write", "monitor", "manage_index_templates", "manage_pipeline"),
+            grant(Scope.REPLICATED, "manage read write", "monitor", "manage_index_templates", "manage_pipeline",
+                    "cluster:admin/script/put", "cluster:admin/script/delete", "cluster:admin/synonyms/get",
+                    "cluster:admin/synonyms/put"),
             grant(Scope.POSITIONS, "manage read write"), grant(Scope.RETIRED, "manage read write")),
     DRILL("the drill user", "drills.user", grant(Scope.DRILL, "read write view_index_metadata"),
             grant(Scope.FALLBACK, "read")),

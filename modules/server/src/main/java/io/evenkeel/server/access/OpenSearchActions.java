@@ -9,7 +9,8 @@ import java.util.Map;
 final class OpenSearchActions {
 
     private static final String MONITOR = "cluster:monitor/* indices:admin/template/get "
-            + "indices:admin/index_template/get cluster:admin/component_template/get";
+            + "indices:admin/index_template/get cluster:admin/component_template/get "
+            + "cluster:admin/opensearch/ml/models/get";
     private static final String TEMPLATES =
             "indices:admin/template/* indices:admin/index_template/* cluster:admin/component_template/*";
     private static final String SNAPSHOTS =
@@ -40,10 +41,17 @@ final class OpenSearchActions {
     private OpenSearchActions() {}
 
     static Privileges of(Privileges privileges) {
-        return privileges.translate(name -> Privileges.of(actions(ON_CLUSTER, name), List.of(), List.of()),
-                each -> Privileges.of(ALSO_ON_CLUSTER.containsKey(each.getValue())
-                        ? actions(ALSO_ON_CLUSTER, each.getValue())
-                        : List.of(), List.of(each.getKey()), actions(ON_INDICES, each.getValue())));
+        return privileges.translate(name -> Privileges.of(onCluster(name), List.of(), List.of()), each -> Privileges.of(
+                ALSO_ON_CLUSTER.containsKey(each.getValue()) ? actions(ALSO_ON_CLUSTER, each.getValue()) : List.of(),
+                List.of(each.getKey()), actions(ON_INDICES, each.getValue())));
+    }
+
+    /** Both engines have the same actions for stored scripts. OpenSearch has no synonym sets. */
+    private static List<String> onCluster(String privilege) {
+        if (privilege.startsWith("cluster:admin/synonyms/")) {
+            return List.of();
+        }
+        return privilege.startsWith("cluster:") ? List.of(privilege) : actions(ON_CLUSTER, privilege);
     }
 
     private static List<String> actions(Map<String, String> table, String privilege) {

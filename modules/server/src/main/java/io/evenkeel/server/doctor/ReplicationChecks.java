@@ -5,6 +5,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -91,8 +92,8 @@ record ReplicationChecks(EvenkeelConfig config) {
     }
 
     /**
-     * Reports the aliases and field types that block a failover, and the pipelines, stored scripts and synonym sets
-     * that a standby lacks, which do not. It reads only the clusters, so it works with any running version, or none.
+     * Reports the differences that block a failover, and the pipelines, stored scripts and synonym sets that a standby
+     * lacks or has differently. It reads only the clusters, so it works with any running version, or none.
      */
     List<Finding> definitions() {
         var findings = new LinkedHashSet<Finding>();
@@ -115,11 +116,21 @@ record ReplicationChecks(EvenkeelConfig config) {
                 findings.add(Finding.warning(
                         found.describe(service.standby().value())
                                 + ". If no application needs it, list it in ignoreDefinitions of that cluster",
-                        found.command()));
+                        describeFix(service, found)));
             }
             uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
         }
         return findings;
+    }
+
+    private static String describeFix(Service service, UncopiedDefinitions.Definition found) {
+        if (service.replicated().isEmpty()) {
+            return found.command();
+        }
+        return found.isMissing()
+                ? "replication copies it. If this lasts, the log of the writer says why"
+                : "if this lasts, hand it over to replication: evenkeel rewind " + service.id() + " --adopt '"
+                        + found.path() + "' --yes";
     }
 
     /** These are only warnings, because a deployment may be in progress. */
@@ -145,7 +156,7 @@ record ReplicationChecks(EvenkeelConfig config) {
                 findings.add(Finding.warning(
                         "if this lasts, " + service.id() + " does not fail over to " + cluster + ": "
                                 + Finding.list(broken, DIFFERENCES_NAMED),
-                        "make the clusters match. If they differ on purpose, list the alias or field in ignoreDefinitions"));
+                        "make the clusters match. If they differ on purpose, list the definition in ignoreDefinitions"));
             }
         }
         return findings;

@@ -32,7 +32,7 @@ public record ClusterPair(DirectComparison.Names names, ClusterClient primary, C
                 .compare(indices);
     }
 
-    /** Compares only the mappings, settings and aliases of these indices. */
+    /** Compares the same, apart from the users and roles. */
     public DefinitionComparison.Result compareIndices(List<String> indices, Function<ClusterId, PerClusterSettings> own)
             throws ClusterException {
         return new DefinitionComparison(primary, own.apply(names.primary()), standby, own.apply(names.standby()))
