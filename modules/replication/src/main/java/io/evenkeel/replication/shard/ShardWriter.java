@@ -10,13 +10,11 @@ import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.Claim;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.replication.rules.ForeignWriteAudit;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <li>Send the bulk request once. Each write is a create, is conditional on the sequence number from step 1, or names
  * the external version of its document.
  * <li>Check that the writes received exactly the next sequence numbers of the shard. If there is a gap, run a
- * {@link ForeignWriteAudit}.
+ * {@link ShardAudit}.
  * <li>Store the advanced position, again conditionally.
  * </ol>
  *
@@ -280,56 +278,13 @@ final class ShardWriter {
         store(audit(target, List.of(), List.of()));
     }
 
-    /**
-     * Checks that all unverified changes in the target shard come from replication, and returns the updated position.
-     * Stops replicating the shard if another program has written or deleted documents.
-     *
-     * @param sent the claims of the request that the target has just answered
-     * @param results one for each of those claims
-     */
     private Position audit(TargetShard target, List<Claim> sent, List<TargetShard.Result> results)
             throws ClusterException, InterruptedException {
-        var before = position().target();
-        var audit = new ForeignWriteAudit(before);
-        try (var view = target.open()) {
-            view.readAbove(before.ownUpTo(), page -> {
-                for (var hit : page) {
-                    if (hit.source() == null || !audit.accept(hit.id(), hit.seqNo(), target.digest(hit.source()))) {
-                        throw stop(FailureCode.FOREIGN_WRITE
-                                .because("another program has written document " + hit.id() + " in the target"));
-                    }
-                }
-            });
-            var seqNos = view.lookUp(audit.replacedIds());
-            var proved = audit.conclude(view.countUpTo(before.ownUpTo()), seqNos, view.end());
-            boolean isQuiet = view.isCurrent();
-            var failed = new HashSet<>(position().rejected().keySet());
-            var verified = new HashSet<String>();
-            boolean isLost = proved.isEmpty();
-            for (int i = 0; i < sent.size(); i++) {
-                String id = sent.get(i).id();
-                var result = results.get(i);
-                isLost |= result.isApplied() && sent.get(i).digest() != null && !audit.hasSeen(id);
-                if (!result.outcome().isTaken()) {
-                    failed.add(id);
-                } else if (audit.hasSeen(id, result.seqNo())) {
-                    verified.add(id);
-                }
-            }
-            if (isLost) {
-                throw stop(FailureCode.FOREIGN_WRITE.because("another program has deleted documents in the target"));
-            }
-            if (!isQuiet) {
-                throw FailureCode.TRANSIENT.exception("the target is still applying earlier writes");
-            }
-            if (!audit.explainsAll(seqNos, view.end(), failed, view.term())) {
-                throw stop(FailureCode.FOREIGN_WRITE.because(
-                        "another program has written in the target, and a newer version has replaced that write"));
-            }
-            return position().with(proved.orElseThrow())
-                    .needingSearchForDeletes()
-                    .withUnverified(audit.findUnverified(seqNos))
-                    .verified(verified);
+        try {
+            return new ShardAudit(position(), sent, results).run(target);
+        } catch (ClusterException failed) {
+            var failure = Failure.of(failed);
+            throw failure.code() == FailureCode.FOREIGN_WRITE ? stop(failure) : failed;
         }
     }
 }
