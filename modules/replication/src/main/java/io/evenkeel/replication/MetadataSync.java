@@ -5,7 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
-import io.evenkeel.elasticsearch.definition.DefinitionComparison;
+import io.evenkeel.elasticsearch.definition.AccessComparison;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
 import io.evenkeel.replication.definition.DefinitionCopy;
@@ -60,6 +60,7 @@ final class MetadataSync {
     private List<String> otherProblems = List.of();
     private List<String> blockedAliases = List.of();
     private List<String> warnings = List.of();
+    private List<String> notCompared = List.of();
     private Set<String> currentPipelines = Set.of();
     private volatile RetiredCopies.@Nullable Capacity capacity;
 
@@ -206,17 +207,25 @@ final class MetadataSync {
         otherProblems = result.problems();
 
         var found = new ArrayList<>(result.warnings());
-        found.addAll(findUncopied());
+        found.addAll(compareAccess());
         found.addAll(IsmPolicies.findWarnings(clusters, rules.selection(), followed));
         warnings = found;
     }
 
-    /** Describes what the target lacks beside the selected indices. Replication changes none of it. */
-    private List<String> findUncopied() throws ClusterException {
+    /** Describes the users and roles that differ. For a service, {@code evenkeel run} compares them instead. */
+    private List<String> compareAccess() throws ClusterException {
+        if (!settings.isByHand()) {
+            return List.of();
+        }
         var source = clusters.source();
         var target = clusters.target();
+        var access = AccessComparison.read(source.client(), source.ownSettings(), target.client(), target.ownSettings());
+        if (!access.notCompared().equals(notCompared)) {
+            notCompared = access.notCompared();
+            notCompared.forEach(what -> events.accept("Not compared: " + what));
+        }
         var lines = new ArrayList<String>();
-        for (var difference : new DefinitionComparison(source.client(), target.client()).findAccountDifferences()) {
+        for (var difference : access.differences()) {
             lines.add(difference.describe(SOURCE, TARGET)
                     + ". Replication does not copy this. If the target needs it, change it there");
         }

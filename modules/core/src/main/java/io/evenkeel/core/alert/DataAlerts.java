@@ -158,7 +158,7 @@ final class DataAlerts {
                 && lasting.stream().anyMatch(DefinitionDifference::breaksSearches);
         String title = breaks
                 ? passive + " would break searches of service " + service.id() + ": "
-                : "The clusters of service " + service.id() + " may return different results: ";
+                : "The clusters of service " + service.id() + describeHarm(lasting) + ": ";
         var effect = Stream.of("Until the indices match, searches do not fall back to " + passive
                 + ", and 'evenkeel switch' is refused. "
                 + (data.breaksSearches(Strictness.LEAVE_FAILED)
@@ -174,6 +174,15 @@ final class DataAlerts {
                         title + Plural.of(lasting.size(), "definition")
                                 + (lasting.size() == 1 ? " differs" : " differ"),
                         Stream.concat(effect, differences).toList(), List.of(new Remedy.Compare(service.id(), null))));
+    }
+
+    private static String describeHarm(List<DefinitionDifference> differences) {
+        if (differences.stream().allMatch(DefinitionDifference::concernsAccess)) {
+            return " have different users or roles";
+        }
+        return differences.stream().anyMatch(DefinitionDifference::concernsAccess)
+                ? " have different users or roles, and may return different results"
+                : " may return different results";
     }
 
     /**
@@ -195,23 +204,21 @@ final class DataAlerts {
      */
     private void checkComparisons(Service service) {
         var name = AlertName.COMPARISON_FAILING;
-        var reasons = Stream.concat(
-                state.comparisons()
-                        .definitions(service)
-                        .map(KnownDefinitions::problem)
-                        .map("definitions: "::concat)
-                        .stream(),
-                state.comparisons()
-                        .queues(service, service.standby())
-                        .flatMap(known -> known.describeOldComparison(step.now()).stream()))
-                .toList();
+        var definitions = state.comparisons().definitions(service);
+        var reasons = new ArrayList<String>();
+        definitions.map(KnownDefinitions::problem).ifPresent(problem -> reasons.add("definitions: " + problem));
+        state.comparisons()
+                .queues(service, service.standby())
+                .forEach(known -> known.describeOldComparison(step.now()).ifPresent(reasons::add));
+        String what = reasons.isEmpty() ? "The users and roles" : "The clusters";
+        definitions.map(KnownDefinitions::accessProblem)
+                .ifPresent(problem -> reasons.add("users and roles: " + problem));
         if (reasons.isEmpty()) {
             resolve(name, service.id(), "the clusters are compared again");
         } else if (works(service.primary()) && works(service.standby())) {
             reportAfter(COMPARED_WITHIN, name, Severity.WARN, service.id(),
                     AlertText.of(
-                            "The clusters of service " + service.id()
-                                    + " are not compared. A difference would go unnoticed",
+                            what + " of service " + service.id() + " are not compared. A difference would go unnoticed",
                             reasons, List.of(new Remedy.Compare(service.id(), null))));
         } else {
             state.begun().remove(subject(name, service.id()));

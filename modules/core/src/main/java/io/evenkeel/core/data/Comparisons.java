@@ -76,9 +76,9 @@ public final class Comparisons {
 
     public void add(DefinitionReading reading, Instant receivedAt) {
         String key = reading.service().value();
-        definitions.put(key,
-                Objects.requireNonNullElse(definitions.get(key), new KnownDefinitions(List.of(), receivedAt, null))
-                        .after(reading, receivedAt));
+        definitions.put(key, Objects
+                .requireNonNullElse(definitions.get(key), new KnownDefinitions(List.of(), receivedAt, null, null))
+                .after(reading, receivedAt));
     }
 
     public void add(ReplicationReading reading, Instant receivedAt) {

@@ -15,8 +15,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when the comparison was received
  * @param problem why a later comparison has failed; null if none has
+ * @param accessProblem why that comparison has left out the users and roles; null if it has not
  */
-public record KnownDefinitions(List<Seen> differences, Instant at, @Nullable String problem) {
+public record KnownDefinitions(List<Seen> differences, Instant at, @Nullable String problem,
+        @Nullable String accessProblem) {
 
     /**
      * How long a definition may differ between the clusters, in addition to {@code maxLag}. A deployment reaches one
@@ -42,10 +44,10 @@ public record KnownDefinitions(List<Seen> differences, Instant at, @Nullable Str
     KnownDefinitions after(DefinitionReading reading, Instant now) {
         if (reading.problem() != null) {
             var left = differences.stream().filter(seen -> !reading.repaired().contains(seen.difference().path()));
-            return new KnownDefinitions(left.toList(), at, reading.problem());
+            return new KnownDefinitions(left.toList(), at, reading.problem(), accessProblem);
         }
         var seen = reading.differences().stream().map(found -> new Seen(found, firstSeen(found, now))).toList();
-        return new KnownDefinitions(seen, now, null);
+        return new KnownDefinitions(seen, now, null, reading.accessProblem());
     }
 
     private Instant firstSeen(DefinitionDifference found, Instant now) {

@@ -18,6 +18,16 @@ import org.jspecify.annotations.Nullable;
 public record DefinitionDifference(@Nullable String index, String path, @Nullable String primary,
         @Nullable String standby, boolean breaksSearches) {
 
+    /** Returns whether a path, or an entry of {@code ignoreDefinitions}, names users, roles or their parts. */
+    public static boolean isAboutAccess(String path) {
+        return path.matches("(?s)(users|roles|role_mappings|action_groups)\\..+");
+    }
+
+    /** Returns whether the clusters differ in who may do what. */
+    public boolean concernsAccess() {
+        return index == null && isAboutAccess(path);
+    }
+
     /**
      * Returns whether searches that work in the standby would fail in the primary, or would find different documents.
      */

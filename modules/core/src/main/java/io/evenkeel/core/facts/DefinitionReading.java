@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param problem why the definitions could not be compared; null if they were compared
  * @param repaired if they could not be compared: the paths of earlier differences that have ended, according to the
  *     cluster that can still be read
+ * @param accessProblem why the users and roles were left out of the comparison; null if they were not
  */
 public record DefinitionReading(ServiceId service, List<DefinitionDifference> differences, @Nullable String problem,
-        List<String> repaired) {
+        List<String> repaired, @Nullable String accessProblem) {
 
     /** The limit for each cluster. It is high, because only the repair of a listed difference can be recognized. */
     private static final int MAX_BREAKING = 100;
@@ -32,6 +33,11 @@ public record DefinitionReading(ServiceId service, List<DefinitionDifference> di
         this(service, differences, problem, List.of());
     }
 
+    public DefinitionReading(ServiceId service, List<DefinitionDifference> differences, @Nullable String problem,
+            List<String> repaired) {
+        this(service, differences, problem, repaired, null);
+    }
+
     /**
      * Keeps the most important differences. If too many break a cluster, one entry stands for the rest, so that a
      * repair of the listed ones is not taken for a repair of all.
@@ -40,8 +46,16 @@ public record DefinitionReading(ServiceId service, List<DefinitionDifference> di
         var kept = new LinkedHashSet<DefinitionDifference>();
         kept.addAll(limit(all, DefinitionDifference::breaksStandby, "present", null));
         kept.addAll(limit(all, DefinitionDifference::breaksPrimary, null, "present"));
-        kept.addAll(all.stream().filter(found -> !found.breaksSearches()).limit(MAX_OTHERS).toList());
+        kept.addAll(all.stream()
+                .filter(found -> !found.breaksSearches() && !found.concernsAccess())
+                .limit(MAX_OTHERS)
+                .toList());
+        kept.addAll(all.stream().filter(DefinitionDifference::concernsAccess).limit(MAX_OTHERS).toList());
         return new DefinitionReading(service, List.copyOf(kept), null);
+    }
+
+    public DefinitionReading withAccessProblem(@Nullable String reason) {
+        return new DefinitionReading(service, differences, problem, repaired, reason);
     }
 
     private static List<DefinitionDifference> limit(List<DefinitionDifference> all,

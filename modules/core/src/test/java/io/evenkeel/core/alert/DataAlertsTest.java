@@ -49,6 +49,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -388,6 +389,35 @@ class DataAlertsTest {
 
         assertThat(named(AlertName.COMPARISON_FAILING).getLast().lines())
                 .contains("definitions: standby: the cluster answers 403");
+    }
+
+    @Test
+    void usersThatDifferOnlyWarnAndOtherDifferencesDoNotDisplaceThem() {
+        var user = new DefinitionDifference(null, "users.ann", null, "present", false);
+        readDefinitionsFor(5, DefinitionReading.of(SEARCH.id(), List.of(user)));
+
+        var alert = named(AlertName.DEFINITIONS_DIFFER).getLast();
+        assertThat(alert.severity()).isEqualTo(Alert.Severity.WARN);
+        assertThat(alert.title()).contains("have different users or roles");
+        assertThat(alert.lines()).contains("users.ann is missing in primary, and present in standby");
+
+        var scripts = IntStream.range(0, 30)
+                .mapToObj(number -> new DefinitionDifference(null, "scripts." + number, "present", null, false));
+        assertThat(DefinitionReading.of(SEARCH.id(), Stream.concat(scripts, Stream.of(user)).toList()).differences())
+                .contains(user);
+    }
+
+    @Test
+    void usersThatCannotBeReadWarnUntilTheyCan() {
+        var compared = DefinitionReading.of(SEARCH.id(), List.of());
+        readDefinitionsFor(6, compared.withAccessProblem("standby denies it"));
+
+        var alert = named(AlertName.COMPARISON_FAILING).getLast();
+        assertThat(alert.title()).startsWith("The users and roles of service search are not compared");
+        assertThat(alert.lines()).contains("users and roles: standby denies it");
+
+        readDefinitionsFor(0, compared);
+        assertThat(named(AlertName.COMPARISON_FAILING).getLast().fires()).isFalse();
     }
 
     @Test

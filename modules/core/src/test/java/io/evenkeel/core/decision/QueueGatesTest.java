@@ -127,6 +127,19 @@ class QueueGatesTest {
     }
 
     @Test
+    void usersThatDifferOrCannotBeReadStopNoMove() {
+        var reading = new DecisionInput.DefinitionsRead(DefinitionReading
+                .of(SERVICE, List.of(new DefinitionDifference(null, "users.ann", "present", null, false)))
+                .withAccessProblem("only the names of users are compared"));
+        world.apply(reading).later(180).apply(reading);
+        read(STANDBY, NOTHING);
+        assertThat(wishForStandby()).isEqualTo(FallbackAlias.Wish.SET);
+
+        world.switchTo("search", "standby");
+        assertThat(world.requests).hasSize(1);
+    }
+
+    @Test
     void aRepairDuringTheOutageLetsTheTrafficMove() {
         lackAliasFor(180).cluster(PRIMARY, ClusterState.FAILED);
         repair("products: aliases.other");

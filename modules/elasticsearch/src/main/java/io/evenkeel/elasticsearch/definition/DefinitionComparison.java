@@ -15,10 +15,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -27,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the definitions in two clusters: the mappings, settings and aliases of some indices, the templates that they
- * use, the {@linkplain SharedComparison shared definitions}, and the users and roles.
+ * use, and the {@linkplain SharedComparison shared definitions}.
  *
  * <p>
  * Both users need {@code view_index_metadata} on the indices. Anything else that they may not read is skipped, and
@@ -38,10 +35,6 @@ public final class DefinitionComparison {
     /** In the path of a difference, this separates the index from the location in its definition. */
     static final String AFTER_INDEX = ": ";
 
-    /** The endpoints of Elasticsearch and OpenSearch that list users and roles. */
-    private static final SortedMap<String, List<String>> ACCOUNTS =
-            new TreeMap<>(Map.of("users", List.of("/_security/user", "/_plugins/_security/api/internalusers"), "roles",
-                    List.of("/_security/role", "/_plugins/_security/api/roles")));
     private static final JsonNode PRESENT = JsonNodeFactory.instance.objectNode();
     private static final JsonNode MISSING = JsonNodeFactory.instance.missingNode();
 
@@ -53,7 +46,15 @@ public final class DefinitionComparison {
      * @param notCompared what was skipped, and why
      */
     public record Result(List<IndexMatch> indices, List<String> unmatched, List<DefinitionDifference> differences,
-            List<String> notCompared) {}
+            List<String> notCompared) {
+
+        /** Adds the comparison of the users and roles. */
+        public Result with(AccessComparison access) {
+            return new Result(indices, unmatched,
+                    Stream.concat(differences.stream(), access.differences().stream()).toList(),
+                    Stream.concat(notCompared.stream(), access.notCompared().stream()).toList());
+        }
+    }
 
     private final ClusterClient primary;
     private final ClusterClient standby;
@@ -98,13 +99,6 @@ public final class DefinitionComparison {
      * @param names names of indices, aliases or data streams, or patterns with optional exclusions
      */
     public Result compare(List<String> names) throws ClusterException {
-        var result = compareIndices(names);
-        compareAccounts();
-        return new Result(result.indices(), result.unmatched(), found, notCompared);
-    }
-
-    /** Compares everything but the users and roles. */
-    public Result compareIndices(List<String> names) throws ClusterException {
         var matches = new TreeMap<String, IndexMatch>();
         var unmatched = new ArrayList<String>();
         for (String name : names) {
@@ -262,45 +256,5 @@ public final class DefinitionComparison {
 
     private static JsonNode presence(JsonNode definition) {
         return definition.isMissingNode() ? MISSING : PRESENT;
-    }
-
-    /** Compares only the names of the users and roles. */
-    public List<DefinitionDifference> findAccountDifferences() throws ClusterException {
-        compareAccounts();
-        return found;
-    }
-
-    private void compareAccounts() throws ClusterException {
-        for (var kind : ACCOUNTS.entrySet()) {
-            var own = readNames(primary, kind.getValue());
-            var theirs = readNames(standby, kind.getValue());
-            if (own.isEmpty() || theirs.isEmpty()) {
-                notCompared.add("users and roles: security is off, or a user may not read them");
-                return;
-            }
-            new Differences(null, found).compare(kind.getKey(), own.get(), theirs.get());
-        }
-    }
-
-    /** Reads the names of the users or roles, without the built-in ones. Returns empty if they cannot be listed. */
-    private static Optional<JsonNode> readNames(ClusterClient cluster, List<String> paths) throws ClusterException {
-        for (String path : paths) {
-            var response = cluster.get(path);
-            // Throw only if the cluster is busy or unavailable. With security disabled, each engine returns a different
-            // error, and one of them returns 500.
-            if (response.status() == 429 || response.status() > 501) {
-                throw response.failure();
-            }
-            if (response.isSuccess()) {
-                var names = JsonNodeFactory.instance.objectNode();
-                response.body()
-                        .propertyStream()
-                        .filter(account -> Stream.of("/metadata/_reserved", "/reserved", "/static")
-                                .noneMatch(flag -> account.getValue().at(flag).asBoolean()))
-                        .forEach(account -> names.set(account.getKey(), PRESENT));
-                return Optional.of(names);
-            }
-        }
-        return Optional.empty();
     }
 }

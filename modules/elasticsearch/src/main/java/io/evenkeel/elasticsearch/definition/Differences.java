@@ -49,6 +49,13 @@ final class Differences {
         compare(path, primary, standby, Differences::mentionsSecret, false);
     }
 
+    /** Compares two values as a whole, and shows neither. */
+    void compareHidden(String path, JsonNode primary, JsonNode standby) {
+        if (!primary.equals(standby)) {
+            add(path, hidden(primary), hidden(standby), false);
+        }
+    }
+
     private void compare(String path, JsonNode primary, JsonNode standby, Predicate<JsonNode> isSecret, boolean hides) {
         if (primary.isObject() && standby.isObject()) {
             boolean hidesValues = hides || Stream.of(primary, standby).map(Differences::scalarsOf).anyMatch(isSecret);

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * them.
  *
  * @param entries if two entries set the same name for an index, the later one applies
- * @param ignoredDefinitions the pipelines, stored scripts, synonym sets, aliases and fields that may differ, such as
- *     {@code pipelines.old-*} or {@code shop-*:aliases.reports}
+ * @param ignoredDefinitions the pipelines, stored scripts, synonym sets, aliases, fields, users and roles that may
+ *     differ, such as {@code pipelines.old-*} or {@code shop-*:aliases.reports}
  */
 public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefinitions) {
 
@@ -45,9 +45,9 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
      */
     public static String checkIgnored(String pattern) {
         if (!pattern.matches("(?s)\\*.*|(pipelines|search_pipelines|scripts|synonyms)\\..+")
-                && !IN_INDEX.matcher(pattern).matches()) {
+                && !IN_INDEX.matcher(pattern).matches() && !DefinitionDifference.isAboutAccess(pattern)) {
             throw new IllegalArgumentException(
-                    "must begin with pipelines., search_pipelines., scripts., synonyms., aliases. or mappings., as in pipelines.old-*; was '"
+                    "must begin with pipelines., search_pipelines., scripts., synonyms., aliases., mappings., users., roles., role_mappings. or action_groups., as in pipelines.old-*; was '"
                             + pattern + "'");
         }
         return pattern;
@@ -97,6 +97,13 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
     public boolean ignores(String path) {
         return !ClusterMetadata.isTemplate(path)
                 && ignoredDefinitions.stream().anyMatch(pattern -> IndexPattern.matches(pattern, path));
+    }
+
+    /** Returns whether a user, a role or a part of one may differ. A bare {@code *} never hides one of these. */
+    boolean ignoresAccess(String path) {
+        return ignoredDefinitions.stream()
+                .anyMatch(
+                        pattern -> DefinitionDifference.isAboutAccess(pattern) && IndexPattern.matches(pattern, path));
     }
 
     /** Returns whether this is an intended difference in a shared definition, or in an alias or a field of an index. */

@@ -1,7 +1,7 @@
 /**
  * Reads and compares the mappings, settings, aliases, templates, pipelines, scripts, users and roles of two clusters.
- * It is read-only. Start at {@link DefinitionComparison}. Replication shares {@link IndexSettings} and
- * {@link ReservedNames} with the comparison.
+ * It is read-only. Start at {@link DefinitionComparison} and {@link AccessComparison}. Replication shares
+ * {@link IndexSettings} and {@link ReservedNames} with the comparison.
  */
 @NullMarked
 package io.evenkeel.elasticsearch.definition;

@@ -142,7 +142,7 @@ final class ComparisonCodec {
                 .map(found -> new DifferentDefinition(found.index(), found.path(), found.primary(), found.standby(),
                         found.breaksSearches()));
         return new io.evenkeel.events.avro.DefinitionReading(reading.service().value(), differences.toList(),
-                reading.problem(), reading.repaired());
+                reading.problem(), reading.repaired(), reading.accessProblem());
     }
 
     static DefinitionReading decode(io.evenkeel.events.avro.DefinitionReading avro) {
@@ -152,6 +152,7 @@ final class ComparisonCodec {
                         AvroValues.cut(found.getPath()), AvroValues.cutOrNull(found.getPrimary()),
                         AvroValues.cutOrNull(found.getStandby()), found.getBreaksSearches()));
         return new DefinitionReading(new ServiceId(avro.getService()), differences.toList(),
-                AvroValues.cutOrNull(avro.getProblem()), avro.getRepaired().stream().map(AvroValues::cut).toList());
+                AvroValues.cutOrNull(avro.getProblem()), avro.getRepaired().stream().map(AvroValues::cut).toList(),
+                AvroValues.cutOrNull(avro.getAccessProblem()));
     }
 }

@@ -318,7 +318,7 @@ public final class SampleEvents {
                         new DefinitionReading(new ServiceId("search"),
                                 List.of(new DefinitionDifference("shop-*", "shop-1: aliases.shop", "{}", null, true),
                                         new DefinitionDifference(null, "scripts.rank", null, "{}", false)),
-                                "refused", List.of("shop-2: aliases.shop")),
+                                "refused", List.of("shop-2: aliases.shop"), "standby denies GET /_security/user"),
                         new QueueReading(new ServiceId("search"), CLUSTER, "products", Duration.ZERO, null, false,
                                 "no answer", null),
                         new TrafficCheck(new ServiceId("search"), Duration.ofMillis(7), "primary", "standby", true,

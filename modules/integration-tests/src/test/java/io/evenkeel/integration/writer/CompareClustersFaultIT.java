@@ -361,7 +361,8 @@ final class CompareClustersFaultIT {
     void theNamesOfUsersAndRolesAreCompared() {
         fill(1);
         if (!BOTH.stream().allMatch(cluster -> clusters.engine(cluster).isSecured())) {
-            assertThat(report(0).notCompared()).anyMatch(what -> what.startsWith("users and roles"));
+            assertThat(report(0).notCompared().stream().anyMatch(what -> what.startsWith("users and roles")))
+                    .isEqualTo(BOTH.stream().anyMatch(cluster -> clusters.engine(cluster).isSecured()));
             return;
         }
         call(PRIMARY, "PUT", "/_security/role/shopper", "{}");

@@ -11,8 +11,8 @@ import java.util.Locale;
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
 public enum ClusterRole {
     AGENT("the agent user", "clusters[].user", grant(Scope.CANARY, "read", "monitor"),
-            grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot"),
-            grant(Scope.DIRECT, "read monitor view_index_metadata"),
+            grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot", ReadAccounts.USERS, ReadAccounts.ROLES, ReadAccounts.MAPPINGS),
+            grant(Scope.DIRECT, "read monitor view_index_metadata", ReadAccounts.USERS, ReadAccounts.ROLES, ReadAccounts.MAPPINGS),
             grant(Scope.REPLICATED, "read", "cluster:admin/synonyms/get"), grant(Scope.POSITIONS, "read")),
     /**
      * The cluster privilege {@code manage} can read any index by snapshot and restore. Only node replacement needs it,
@@ -38,6 +38,19 @@ public enum ClusterRole {
             grant(Scope.FALLBACK, "read")),
     /** The privileges that Evenkeel's clients need in addition to the application's own role. */
     APPLICATION("an application user", "--application-user", grant(Scope.FALLBACK, "read"));
+
+    /**
+     * The actions that list users, roles and role mappings. The privilege {@code read_security} would also show all API
+     * keys and user profiles, and Elasticsearch 7 rejects a role that names it.
+     */
+    static final class ReadAccounts {
+        static final String USERS = "cluster:admin/xpack/security/user/get";
+        static final String ROLES = "cluster:admin/xpack/security/role/get";
+        static final String MAPPINGS = "cluster:admin/xpack/security/role_mapping/get";
+        static final List<String> ALL = List.of(USERS, ROLES, MAPPINGS);
+
+        private ReadAccounts() {}
+    }
 
     /** A category of indices. {@link ClusterNeeds} resolves it to index names. */
     public enum Scope {

@@ -6,8 +6,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.security.SecuritySystem;
 import java.util.Base64;
 
 /** Manages the users of Elasticsearch's native realm, and its roles and API keys. */
@@ -18,7 +19,7 @@ final class ElasticsearchSecurity extends SecurityApi {
     private static final String DESCRIPTORS = "role_descriptors";
 
     ElasticsearchSecurity(ClusterClient client) {
-        super(client, RoleFormat.ELASTICSEARCH, "/_security/role/", USERS, "/_security/_authenticate");
+        super(client, RoleFormat.ELASTICSEARCH, "/_security/role/", USERS, SecuritySystem.AUTHENTICATE);
     }
 
     @Override

@@ -4,15 +4,16 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.security.SecuritySystem;
 
 /** Manages users, roles and role mappings through the OpenSearch security plugin. */
 final class OpenSearchSecurity extends SecurityApi {
 
-    private static final String API = "/_plugins/_security/api/";
+    private static final String API = SecuritySystem.OPENSEARCH_API;
     private static final String MAPPINGS = API + "rolesmapping/";
 
     OpenSearchSecurity(ClusterClient client) {
-        super(client, RoleFormat.OPENSEARCH, API + "roles/", API + "internalusers/", "/_plugins/_security/authinfo");
+        super(client, RoleFormat.OPENSEARCH, API + "roles/", API + "internalusers/", SecuritySystem.AUTHINFO);
     }
 
     @Override

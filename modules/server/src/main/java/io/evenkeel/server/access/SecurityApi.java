@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.auth.AwsRefusal;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.security.SecuritySystem;
 import java.util.List;
 import java.util.Optional;
 
@@ -16,8 +16,6 @@ import java.util.Optional;
  * Manages the roles and users of a cluster. Each method throws if the cluster rejects the request or does not respond.
  */
 abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecurity {
-
-    private static final String HEALTH = "/_cluster/health?local=true";
 
     final ClusterClient client;
     private final RoleFormat format;
@@ -42,19 +40,14 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
      * OpenSearch Service domain that only an access policy protects.
      */
     static Optional<SecurityApi> of(ClusterClient client) throws ClusterException {
-
-        client.get(HEALTH).orThrow();
-        for (var api : List.of(new ElasticsearchSecurity(client), new OpenSearchSecurity(client))) {
-            if (api.findRolesOf(client.auth()).isPresent()) {
-                return Optional.of(api);
-            }
-        }
-        var anonymous = client.get(HEALTH, RequestCredentials.NONE);
-        if (!anonymous.isSuccess() && AwsRefusal.in(anonymous.status(), anonymous.body()).isEmpty()) {
-            throw ClusterException.Kind.REFUSED.exception(client.name()
+        client.get("/_cluster/health?local=true").orThrow();
+        return switch (SecuritySystem.of(client)) {
+            case ELASTICSEARCH -> Optional.of(new ElasticsearchSecurity(client));
+            case OPENSEARCH -> Optional.of(new OpenSearchSecurity(client));
+            case OTHER -> throw ClusterException.Kind.REFUSED.exception(client.name()
                     + " requires authentication, but does not serve the security API of Elasticsearch or OpenSearch");
-        }
-        return Optional.empty();
+            case NONE -> Optional.empty();
+        };
     }
 
     /** Creates the role, or adds the privileges that it lacks. */
@@ -70,10 +63,7 @@ abstract sealed class SecurityApi permits ElasticsearchSecurity, OpenSearchSecur
 
     /** Returns the roles of these credentials, or empty if the cluster rejects them. */
     Optional<List<String>> findRolesOf(RequestCredentials auth) throws ClusterException {
-        var answer = client.get(identity, auth);
-        if (answer.status() == 429 || answer.status() > 500) {
-            throw answer.failure();
-        }
+        var answer = SecuritySystem.requireAvailable(client.get(identity, auth));
         return Optional.of(answer.body().path("roles")).filter(JsonNode::isArray).map(RoleFormat::texts);
     }
 

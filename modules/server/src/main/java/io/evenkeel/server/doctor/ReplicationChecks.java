@@ -4,6 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.definition.AccessComparison;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.UncopiedDefinitions;
 import io.evenkeel.replication.cluster.ApiCheck;
@@ -92,8 +93,8 @@ record ReplicationChecks(EvenkeelConfig config) {
     }
 
     /**
-     * Reports the differences that block a failover, and the pipelines, stored scripts and synonym sets that a standby
-     * lacks or has differently. It reads only the clusters, so it works with any running version, or none.
+     * Reports the differences that block a failover, and the pipelines, stored scripts, synonym sets, users and roles
+     * that differ. It reads only the clusters, so it works with any running version, or none.
      */
     List<Finding> definitions() {
         var findings = new LinkedHashSet<Finding>();
@@ -119,6 +120,28 @@ record ReplicationChecks(EvenkeelConfig config) {
                         describeFix(service, found)));
             }
             uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
+            findings.addAll(compareAccess(service, clusters));
+        }
+        return findings;
+    }
+
+    private List<Finding> compareAccess(Service service, ClusterPair clusters) {
+        AccessComparison access;
+        try {
+            access = clusters.compareAccess(id -> config.cluster(id).indexSettings());
+        } catch (ClusterException failed) {
+            return List.of(Finding.skipped("not compared: users and roles. " + failed.getMessage()));
+        }
+        var findings = new ArrayList<Finding>();
+        access.notCompared()
+                .forEach(what -> findings.add(new Finding(Finding.Level.WARNING, "not compared: " + what, null)));
+        var differences = access.differences()
+                .stream()
+                .map(found -> found.describe(service.primary(), service.standby()))
+                .toList();
+        if (!differences.isEmpty()) {
+            findings.add(Finding.warning("users or roles differ: " + Finding.list(differences, DIFFERENCES_NAMED),
+                    "make the clusters match. If they differ on purpose, list the user or role in ignoreDefinitions"));
         }
         return findings;
     }
@@ -137,7 +160,7 @@ record ReplicationChecks(EvenkeelConfig config) {
     private List<Finding> findBrokenSearches(Service service, ClusterPair clusters) {
         DefinitionComparison.Result result;
         try {
-            result = clusters.compareIndices(service.indexNames(), id -> config.cluster(id).indexSettings());
+            result = clusters.compareDefinitions(service.indexNames(), id -> config.cluster(id).indexSettings());
         } catch (ClusterException failed) {
             return List.of(Finding.skipped("not compared: aliases and field types. " + failed.getMessage()));
         }

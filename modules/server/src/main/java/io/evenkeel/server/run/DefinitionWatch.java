@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Periodically compares the index definitions in the two clusters of each service, using the agents' credentials. Each
- * service has its own thread, so a cluster that hangs does not delay other services.
+ * Periodically compares the index definitions, users and roles in the two clusters of each service, using the agents'
+ * credentials. Each service has its own thread, so a cluster that hangs does not delay other services.
  *
  * <p>
  * If a comparison fails, it checks the known differences in the cluster that still responds, so that a repair during an
@@ -97,9 +97,10 @@ final class DefinitionWatch implements AutoCloseable {
     /** Compares the definitions once. The reading has a problem if that has failed. */
     private DefinitionReading read(Service service) {
         try (var clusters = connect(service)) {
-            return DefinitionReading.of(service.id(),
-                    clusters.compareDefinitions(service.indexNames(), id -> config.cluster(id).indexSettings())
-                            .differences());
+            var indices = clusters.compareDefinitions(service.indexNames(), id -> config.cluster(id).indexSettings());
+            var access = clusters.compareAccess(id -> config.cluster(id).indexSettings());
+            return DefinitionReading.of(service.id(), indices.with(access).differences())
+                    .withAccessProblem(access.problem());
         } catch (ClusterException | RuntimeException failed) {
             LOG.atDebug()
                     .setCause(failed)

@@ -6,6 +6,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.compare.DirectComparison;
+import io.evenkeel.elasticsearch.definition.AccessComparison;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.DefinitionRepairs;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
@@ -32,11 +33,9 @@ public record ClusterPair(DirectComparison.Names names, ClusterClient primary, C
                 .compare(indices);
     }
 
-    /** Compares the same, apart from the users and roles. */
-    public DefinitionComparison.Result compareIndices(List<String> indices, Function<ClusterId, PerClusterSettings> own)
-            throws ClusterException {
-        return new DefinitionComparison(primary, own.apply(names.primary()), standby, own.apply(names.standby()))
-                .compareIndices(indices);
+    /** Compares the users and roles. */
+    public AccessComparison compareAccess(Function<ClusterId, PerClusterSettings> own) throws ClusterException {
+        return AccessComparison.read(primary, own.apply(names.primary()), standby, own.apply(names.standby()));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.evenkeel.server.access;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.elasticsearch.security.Accounts;
 import io.evenkeel.events.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,6 +62,14 @@ class ClusterRoleTest {
         assertThat(role.grants()).allSatisfy(grant -> assertThat(
                 OpenSearchActions.of(Privileges.of(grant.onCluster(), List.of("a"), grant.onIndices())).onIndices())
                 .isNotEmpty());
+    }
+
+    @Test
+    void theComparisonOfRolesLeavesOutExactlyTheseRoles() {
+        assertThat(ClusterRole.APPLICATION.roleName()).isEqualTo(Accounts.APPLICATION_ROLE);
+        assertThat(Stream.of(ClusterRole.values()).filter(role -> role != ClusterRole.APPLICATION))
+                .map(ClusterRole::roleName)
+                .containsExactlyInAnyOrderElementsOf(Accounts.PROCESS_ROLES);
     }
 
     private static String name(ClusterRole.Scope scope) {

@@ -37,7 +37,16 @@ final class LabSettings {
     private static Map<String, String> securityPlugin() {
         var settings = new TreeMap<>(Map.of("plugins.security.ssl.http.enabled", "true",
                 "plugins.security.allow_default_init_securityindex", "true", "plugins.security.nodes_dn", "CN=lab*",
-                "plugins.security.restapi.roles_enabled", "all_access"));
+                "plugins.security.restapi.roles_enabled", "all_access,evenkeel-agent"));
+        // As docs/operate/clusters.md sets them.
+        String disabled = "plugins.security.restapi.endpoints_disabled.evenkeel-agent.";
+        for (String endpoint : List.of("INTERNALUSERS", "ROLES", "ROLESMAPPING", "ACTIONGROUPS")) {
+            settings.put(disabled + endpoint, "[PUT, POST, PATCH, DELETE]");
+        }
+        for (String endpoint : List.of("ALLOWLIST", "AUDIT", "AUTHTOKEN", "CACHE", "CONFIG", "MIGRATE", "NODESDN",
+                "RATELIMITERS", "SSL", "SYSTEMINFO", "TENANTS", "VALIDATE", "WHITELIST")) {
+            settings.put(disabled + endpoint, "['*']");
+        }
         for (String prefix : List.of("plugins.security.ssl.http.", "plugins.security.ssl.transport.")) {
             settings.put(prefix + "pemkey_filepath", NodeFiles.KEY);
             settings.put(prefix + "pemcert_filepath", NodeFiles.CERTIFICATE);

@@ -148,11 +148,19 @@ record NodeFiles(Path directory, Engine engine) {
         return settings;
     }
 
-    /** Quoted as JSON strings, which YAML reads as such; Elasticsearch splits lists at commas itself. */
+    /**
+     * Quoted as JSON strings, which YAML reads as such; Elasticsearch splits lists at commas itself. The security
+     * plugin of OpenSearch does not always, so a value in brackets stays a list.
+     */
     private static String yaml(Map<String, String> settings) {
         return settings.entrySet()
                 .stream()
-                .map(e -> e.getKey() + ": \"" + e.getValue().replace("\\", "\\\\").replace("\"", "\\\"") + "\"\n")
+                .map(e -> e.getKey() + ": " + (e.getValue().matches("\\[.*]") ? e.getValue() : quote(e.getValue()))
+                        + "\n")
                 .collect(Collectors.joining());
+    }
+
+    private static String quote(String value) {
+        return "\"" + value.replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 }

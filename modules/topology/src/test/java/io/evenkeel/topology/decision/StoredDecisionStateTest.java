@@ -178,7 +178,7 @@ class StoredDecisionStateTest {
                 Map.entry("definitions",
                         new KnownDefinitions(List.of(new KnownDefinitions.Seen(
                                 new DefinitionDifference("products", "products: aliases.shop", "present", null, true),
-                                T0)), T0, "a problem")),
+                                T0)), T0, "a problem", null)),
                 Map.entry("replication",
                         new KnownReplication(
                                 new ReplicationReading(MOVE.service(), CLUSTER,
