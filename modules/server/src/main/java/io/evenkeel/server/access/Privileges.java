@@ -90,7 +90,7 @@ public record Privileges(Set<String> onCluster, Set<Map.Entry<String, String>> o
     }
 
     /** Returns one line per entry, such as "read, write on products". */
-    List<String> lines() {
+    public List<String> lines() {
         var cluster = Stream.of(new OnIndices(List.of("the cluster"), List.copyOf(onCluster)));
         return Stream.concat(cluster.filter(_ -> !onCluster.isEmpty()), entries().stream())
                 .map(entry -> String.join(", ", entry.privileges()) + " on " + String.join(", ", entry.names()))

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.evenkeel.actions.aws.SigV4Credentials;
 import io.evenkeel.channels.secret.EmptySecretException;
 import io.evenkeel.elasticsearch.auth.AwsRefusal;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
+import io.evenkeel.elasticsearch.security.SecuritySystem;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.probe.data.IndexReader;
 import io.evenkeel.probe.discovery.DiscoverySettings;
@@ -28,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Checks that a cluster grants the privileges that Evenkeel needs. It verifies reads by sending the agents' requests.
@@ -74,29 +77,39 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
                 .toList();
     }
 
-    List<Finding> privileges() throws JsonProcessingException {
+    /** @param agent a client with the agents' credentials */
+    List<Finding> privileges(ProbeHttp agent) throws JsonProcessingException {
         var needs = new ClusterNeeds(config, cluster);
+        var openSearch = new OpenSearchChecks(agent, url, timeout);
         var findings = new ArrayList<Finding>();
         for (var role : needs.roles()) {
             if (role != ClusterRole.APPLICATION && !needs.isOptional(role)) {
-                findings.addAll(privileges(role, needs.auth(role), needs.privileges(role)));
+                findings.addAll(privileges(role, needs.auth(role), needs.privileges(role), openSearch));
             }
         }
         return findings;
     }
 
-    private List<Finding> privileges(ClusterRole role, RequestCredentials auth, Privileges needed)
-            throws JsonProcessingException {
+    private List<Finding> privileges(ClusterRole role, RequestCredentials auth, Privileges needed,
+            OpenSearchChecks openSearch) throws JsonProcessingException {
         String who = cluster.id() + ": " + role.userLabel();
         if (auth.equals(RequestCredentials.NONE)) {
             return List.of(Finding.warning(who + " is not set", "set " + role.setting() + ". Then: " + PREPARE)
                     .when(!cluster.auth().equals(RequestCredentials.NONE)));
         }
         if (auth instanceof SigV4Credentials) {
-            return List.of(Finding.skipped(who + " is not checked: OpenSearch cannot list its privileges"));
+            return List.of(Finding.skipped(who + " is not checked: its IAM role depends on the host"));
         }
         try (var http = new ProbeHttp(cluster.credentials(auth), 1)) {
             var findings = new ArrayList<Finding>();
+            var held = readOpenSearchRoles(http);
+            if (held.isPresent()) {
+                findings.addAll(openSearch.privileges(who, held.get(), needed));
+                if (role == ClusterRole.AGENT) {
+                    findings.add(openSearch.readOnlyApi(who));
+                }
+                return findings;
+            }
             for (var part : needed.split(NAMES_IN_A_URL)) {
                 var answer = askForPrivileges(http, url, part, timeout);
                 if (!(answer instanceof ProbeResponse.Response(var status, var body) && status == 200)) {
@@ -115,6 +128,15 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         }
     }
 
+    /** Returns the roles of the user, or empty unless the security plugin of OpenSearch has accepted that user. */
+    private Optional<List<String>> readOpenSearchRoles(ProbeHttp http) {
+        if (http.get(url, SecuritySystem.AUTHINFO, timeout) instanceof ProbeResponse.Response(_, var body)
+                && Json.tree(body).path("roles") instanceof ArrayNode roles) {
+            return Optional.of(roles.valueStream().map(JsonNode::asText).toList());
+        }
+        return Optional.empty();
+    }
+
     /** Asks whether the user has these privileges. Only Elasticsearch with security has this API. */
     static ProbeResponse askForPrivileges(ProbeHttp http, String url, Privileges privileges, Duration timeout) {
         return http.get(url, HAS_PRIVILEGES + "?source_content_type=application/json&source="
@@ -131,7 +153,7 @@ record AccessChecks(EvenkeelConfig config, Cluster cluster, String url, Duration
         return status == 401 && AwsRefusal.in(status, Json.tree(body)).isEmpty()
                 ? Finding.failed(who + " is refused", fixForRefused(auth))
                 : Finding.skipped(status == 400 || status == 405
-                        ? who + " is not checked: only Elasticsearch with security can list its privileges"
+                        ? who + " is not checked: the cluster has no security API, or rejects this user"
                         : text);
     }
 

@@ -64,7 +64,7 @@ record ClusterChecks(EvenkeelConfig config, Duration timeout) {
                 findings.add(fallbackExpiry(cluster));
                 var access = new AccessChecks(config, cluster, seed.toString(), timeout);
                 findings.addAll(access.reads(http));
-                findings.addAll(access.privileges());
+                findings.addAll(access.privileges(http));
                 if (config.services()
                         .stream()
                         .anyMatch(service -> service.uses(cluster.id()) && !service.direct().isEmpty())) {
