@@ -11,6 +11,7 @@ import io.evenkeel.replication.cluster.Parallel;
 import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.definition.CopyCloser;
 import io.evenkeel.replication.definition.IndexDefinition;
+import io.evenkeel.replication.definition.ViewWatch;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
@@ -52,6 +53,7 @@ final class IndexCopy {
     private final Clusters clusters;
     private final String uuid;
     private final IndexDefinition definition;
+    private final ViewWatch view;
     private final CopyCloser closing;
     private final VersionChoice versions;
     private final List<ShardWorker> shards;
@@ -72,6 +74,7 @@ final class IndexCopy {
         this.closing = closing;
         uuid = copy.uuid();
         definition = new IndexDefinition(clusters);
+        view = new ViewWatch(clusters);
         shards = IntStream.range(0, copy.shards())
                 .mapToObj(number -> new ShardWorker(clusters,
                         new ShardCopy(clusters, definition, copy, number, versions), number, pollInterval, threads))
@@ -116,7 +119,7 @@ final class IndexCopy {
     }
 
     boolean needsCheck(Step.Follow step) {
-        return needsRefresh || needsCleanUp() || !definition.isCurrent(step.source(), step.target())
+        return needsRefresh || needsCleanUp() || view.isDue() || !definition.isCurrent(step.source(), step.target())
                 || shards.stream().anyMatch(shard -> shard.needsCheck(step.source()));
     }
 
@@ -151,6 +154,7 @@ final class IndexCopy {
     private boolean followDefinition(Round round) throws ClusterException, InterruptedException {
         try {
             clusters.limits().run(ConcurrencyLimits.Lane.FOLLOW, () -> {
+                view.checkIfDue(round.original, round.copy);
                 var _ = definition.follow(round.original, round.copy);
             });
         } catch (ClusterException failed) {
@@ -337,7 +341,8 @@ final class IndexCopy {
     /** Returns empty until the definition of the copy has been checked. */
     Optional<List<Caveat>> findCaveats() {
         var ofVersions = findWrongVersions().stream().map(problem -> new Caveat(problem, false));
-        return definition.caveats().map(known -> Stream.concat(known.stream(), ofVersions).toList());
+        var others = Stream.concat(view.caveats().stream(), ofVersions);
+        return definition.caveats().map(known -> Stream.concat(known.stream(), others).toList());
     }
 
     /** Returns why documents have other versions than in the source. */

@@ -219,7 +219,8 @@ final class MetadataSync {
         }
         var source = clusters.source();
         var target = clusters.target();
-        var access = AccessComparison.read(source.client(), source.ownSettings(), target.client(), target.ownSettings());
+        var access =
+                AccessComparison.read(source.client(), source.ownSettings(), target.client(), target.ownSettings());
         if (!access.notCompared().equals(notCompared)) {
             notCompared = access.notCompared();
             notCompared.forEach(what -> events.accept("Not compared: " + what));

@@ -222,8 +222,9 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
             await().atMost(Shop.LIMIT).until(() -> paths.stream().filter(path -> path.contains("_stats")).count() > 20);
             process.stop(Shop.LIMIT);
 
-            // The check of the APIs runs only once, and reads no index.
+            // The check of the APIs runs only once, and reads no index. That of the user's view reads no document.
             assertThat(paths).filteredOn(path -> !path.matches("/evenkeel-api-check/.*|/_pit|/_search/point_in_time"))
+                    .filteredOn(path -> !path.contains("profile.shards.aggregations"))
                     .noneMatch(path -> path.matches(".*/_(search|refresh|pit|bulk).*"));
         }
     }

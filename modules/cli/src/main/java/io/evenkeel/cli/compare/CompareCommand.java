@@ -7,13 +7,17 @@ import io.evenkeel.cli.IndexNames;
 import io.evenkeel.cli.KeepVersionsOption;
 import io.evenkeel.cli.OwnSettingsOptions;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.compare.DirectComparisons;
+import io.evenkeel.elasticsearch.definition.AccessComparison;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
+import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
+import io.evenkeel.writer.QueuedIndex;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +105,7 @@ public final class CompareCommand implements Callable<Integer> {
                 id -> batchSize.applyTo(authOptions.connect(id.value().equals(primary.id()) ? primary : standby)))) {
             Function<ClusterId, PerClusterSettings> own =
                     id -> id.value().equals(primary.id()) ? ownSettings.primary() : ownSettings.standby();
-            var definitions = clusters.compareDefinitions(names, own);
+            var definitions = clusters.compareDefinitions(names, own).with(clusters.compareAccess(own));
             return CompareReport.of(clusters, definitions, clusters.findUncopied(own), compareDirectly(clusters,
                     definitions, names, _ -> DEFAULT_MAX_LAG, keepVersions.forAll(names), progress));
         }
@@ -118,13 +122,36 @@ public final class CompareCommand implements Callable<Integer> {
         // compares queued indices.
         try (var clusters = ClusterPair.of(service.primary(), service.standby(),
                 id -> direct.isEmpty() ? WriterSetup.manageAccess(read, id) : WriterSetup.readAccess(read, id))) {
-            var definitions = clusters.compareDefinitions(names, id -> read.cluster(id).indexSettings());
-            var rows = new ArrayList<>(new QueueComparison(read, progress).run(queued,
-                    verifier -> QueueComparison.compare(verifier, isFull)));
+            var definitions = clusters.compareDefinitions(names, id -> read.cluster(id).indexSettings())
+                    .with(compareAccess(read, service));
+            var rows = new ArrayList<>(compareQueued(read, service, queued, progress));
             rows.addAll(compareDirectly(clusters, definitions, direct, service::maxLag,
                     read.writes().keepVersions().getOrDefault(service.id(), Map.of()), progress));
             return CompareReport.of(clusters, definitions,
                     clusters.findUncopied(id -> read.cluster(id).indexSettings()), rows);
+        }
+    }
+
+    /** Only the agents' user may read the users and roles. A host without its secret still compares the rest. */
+    private static AccessComparison compareAccess(EvenkeelConfig config, Service service) {
+        try (var clusters =
+                ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
+            return clusters.compareAccess(id -> config.cluster(id).indexSettings());
+        } catch (ClusterException | IllegalArgumentException failed) {
+            return AccessComparison.failed(String.valueOf(failed.getMessage()));
+        }
+    }
+
+    private List<CompareReport.Row> compareQueued(EvenkeelConfig config, Service service, List<QueuedIndex> indices,
+            Progress progress) throws InterruptedException {
+        if (indices.isEmpty()) {
+            return List.of();
+        }
+        var rows = new QueueComparison(config, progress).run(indices,
+                verifier -> QueueComparison.compare(verifier, isFull));
+        try (var clusters =
+                ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.manageAccess(config, id))) {
+            return PartialViews.note(clusters, rows);
         }
     }
 
@@ -140,6 +167,7 @@ public final class CompareCommand implements Callable<Integer> {
                 .filter(names::contains)
                 .map(name -> CompareReport.Row.failed(name,
                         "neither cluster has such an index, or the user may not see it"));
-        return Stream.concat(compared.stream().map(CompareReport.Row::of), unmatched).toList();
+        return PartialViews.note(clusters,
+                Stream.concat(compared.stream().map(CompareReport.Row::of), unmatched).toList());
     }
 }

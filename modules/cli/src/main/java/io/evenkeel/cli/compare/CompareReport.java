@@ -73,6 +73,10 @@ public record CompareReport(Verdict verdict, String primary, String standby, Lis
             return new Row(index, null, error, List.of(), List.of(), null);
         }
 
+        Row withLimit(String limit) {
+            return new Row(index, result == null ? null : result.withLimit(limit), error, notes, plan, repaired);
+        }
+
         private List<String> details() {
             var lines = new ArrayList<String>();
             Stream.concat(Stream.ofNullable(error),

@@ -6,6 +6,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.facts.Coverage;
 import io.evenkeel.core.text.Counts;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,11 @@ public record IndexResult(long primary, long standby, Coverage coverage, long di
     public static String describeSurplus(long inPrimary, ClusterId primaryName, ClusterId standbyName) {
         return (inPrimary > 0 ? standbyName : primaryName) + " has " + Counts.exact(Math.abs(inPrimary), "document")
                 + " fewer than " + (inPrimary > 0 ? primaryName : standbyName) + ". For the ids, compare with --full";
+    }
+
+    public IndexResult withLimit(String limit) {
+        return new IndexResult(primary, standby, coverage, differing, inFlight, lostInBoth, examples,
+                Stream.concat(limits.stream(), Stream.of(limit)).toList(), searchDifference);
     }
 
     public boolean foundEqual() {

@@ -12,6 +12,7 @@ import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.IndexStats;
 import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.elasticsearch.security.SecuritySystem;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -63,6 +64,9 @@ public final class ReplicatedCluster {
     private final Counters counters = new Counters();
     private final LargeRequests largeRequests = new LargeRequests();
     private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
+    private volatile @Nullable KnownSecurity security;
+
+    private record KnownSecurity(SecuritySystem system, Deadline validUntil) {}
 
     /**
      * How bulk requests are sent to a cluster.
@@ -120,6 +124,16 @@ public final class ReplicatedCluster {
 
     public ClusterStateReader state() {
         return state;
+    }
+
+    /** Returns what authenticates the users of this cluster. All indices share the result for a minute. */
+    public SecuritySystem readSecurity() throws ClusterException {
+        var known = security;
+        if (known == null || known.validUntil().hasPassed()) {
+            known = new KnownSecurity(SecuritySystem.of(client), Deadline.after(Duration.ofMinutes(1)));
+            security = known;
+        }
+        return known.system();
     }
 
     public PerClusterSettings ownSettings() {

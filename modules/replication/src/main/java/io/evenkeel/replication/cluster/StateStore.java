@@ -13,10 +13,12 @@ import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Owners;
+import io.evenkeel.replication.rules.PartialCopy;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the durable state of replication in the hidden index {@code evenkeel-replication} of the target: the
- * {@link Registry}, one {@link Position} per shard, the {@link Owners}, and the {@link ReplicationReport}s.
- * Thread-safe.
+ * {@link Registry}, one {@link Position} per shard, the {@link Owners}, the {@link ReplicationReport}s, and each
+ * {@link PartialCopy}. Thread-safe.
  *
  * <p>
  * Except for reports, every update is conditional on the sequence number and primary term of the stored document. This
@@ -201,6 +203,21 @@ public final class StateStore {
         return write(positionId(copyUuid, shard), position, expected);
     }
 
+    /** Records that this copy has followed a user who saw only a part of its source. */
+    public void markPartial(IndexMetadata copy, Instant now) throws ClusterException {
+        if (!isPartial(copy)) {
+            var _ = write(partialId(copy), new PartialCopy(now), null);
+        }
+    }
+
+    public boolean isPartial(IndexMetadata copy) throws ClusterException {
+        return read(partialId(copy), PartialCopy.class, null) != null;
+    }
+
+    private static String partialId(IndexMetadata copy) {
+        return "partial-" + copy.uuid();
+    }
+
     /** Returns null if no writer has replicated the service into this cluster. */
     public @Nullable ReplicationReport readReport(ServiceId service) throws ClusterException {
         var found = read(reportId(service), ReplicationReport.class, null);
@@ -231,6 +248,7 @@ public final class StateStore {
         for (int shard = 0; shard < copy.shards(); shard++) {
             var _ = cluster.send("DELETE", pathOf(positionId(copy.uuid(), shard)), "");
         }
+        var _ = cluster.send("DELETE", pathOf(partialId(copy)), "");
     }
 
     private <T> @Nullable Stored<T> read(String id, Class<T> type, @Nullable Stored<T> known) throws ClusterException {

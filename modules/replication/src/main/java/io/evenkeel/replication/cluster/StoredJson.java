@@ -12,6 +12,7 @@ import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Owners;
+import io.evenkeel.replication.rules.PartialCopy;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationException;
@@ -32,8 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoredJson {
 
     /** The types of the documents, by their names in the compatibility baseline. No other type can be stored. */
-    public static final Map<String, Class<?>> TYPES = Map.of("position", Position.class, "registry", Registry.class,
-            "report", ReplicationReport.class, "owners", Owners.class, "unreplicated", UnreplicatedWrite.class);
+    public static final Map<String, Class<?>> TYPES =
+            Map.of("position", Position.class, "registry", Registry.class, "report", ReplicationReport.class, "owners",
+                    Owners.class, "unreplicated", UnreplicatedWrite.class, "partial", PartialCopy.class);
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())

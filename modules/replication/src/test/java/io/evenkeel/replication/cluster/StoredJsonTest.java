@@ -62,7 +62,8 @@ final class StoredJsonTest {
                      "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE} MORE}],
                      "shortfalls": [{"name": "live", "found": 1, "expected": 9, "hasAlias": true MORE}],
                      "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9, "hasAlias": true, "undeleted": 2 MORE}] MORE} MORE}""",
-            "owners", """
+            "partial", """
+                    {"foundAt": "2027-01-01T00:00:00Z" MORE}""", "owners", """
                     {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated",
             """
                     {"service": "search", "index": "shop", "aliases": [], "id": "1", "routing": null, "source": "e30=",

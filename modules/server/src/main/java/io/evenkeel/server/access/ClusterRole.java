@@ -11,8 +11,10 @@ import java.util.Locale;
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
 public enum ClusterRole {
     AGENT("the agent user", "clusters[].user", grant(Scope.CANARY, "read", "monitor"),
-            grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot", ReadAccounts.USERS, ReadAccounts.ROLES, ReadAccounts.MAPPINGS),
-            grant(Scope.DIRECT, "read monitor view_index_metadata", ReadAccounts.USERS, ReadAccounts.ROLES, ReadAccounts.MAPPINGS),
+            grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot", ReadAccounts.USERS,
+                    ReadAccounts.ROLES, ReadAccounts.MAPPINGS),
+            grant(Scope.DIRECT, "read monitor view_index_metadata", ReadAccounts.USERS, ReadAccounts.ROLES,
+                    ReadAccounts.MAPPINGS),
             grant(Scope.REPLICATED, "read", "cluster:admin/synonyms/get"), grant(Scope.POSITIONS, "read")),
     /**
      * The cluster privilege {@code manage} can read any index by snapshot and restore. Only node replacement needs it,

@@ -46,7 +46,10 @@ final class OpenSearchActions {
                 List.of(each.getKey()), actions(ON_INDICES, each.getValue())));
     }
 
-    /** Both engines have the same actions for stored scripts. OpenSearch has no synonym sets, and only the settings of its nodes can open its users and roles for reading alone. */
+    /**
+     * Both engines have the same actions for stored scripts. OpenSearch has no synonym sets, and only the settings of
+     * its nodes can open its users and roles for reading alone.
+     */
     private static List<String> onCluster(String privilege) {
         if (privilege.startsWith("cluster:admin/synonyms/") || ClusterRole.ReadAccounts.ALL.contains(privilege)) {
             return List.of();
