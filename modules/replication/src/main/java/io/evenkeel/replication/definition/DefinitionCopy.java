@@ -276,11 +276,13 @@ public final class DefinitionCopy {
 
     /**
      * Returns whether the target may keep its own version. Each engine installs its own version of a built-in
-     * definition, and each cluster has its own models.
+     * definition, and each cluster has its own models. A user's pipeline can have the label of a built-in one, so it
+     * follows if replication has written it.
      */
     private boolean mayDiffer(DefinitionVersions versions) throws ClusterException {
         boolean isOwn = findAuthor(versions) == Author.THIS_SOURCE;
-        if (Canonical.isOfTheEngine(versions.wanted()) || (Canonical.isBuiltIn(versions.wanted()) && !isOwn)) {
+        if ((ClusterMetadata.isTemplate(versions.path()) && Canonical.isOfTheEngine(versions.wanted()))
+                || (Canonical.isBuiltIn(versions.wanted()) && !isOwn)) {
             return !versions.areEqual();
         }
         return versions.nameModels() && !models.mayReplace(versions, isOwn);
