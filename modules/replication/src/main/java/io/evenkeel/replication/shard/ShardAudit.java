@@ -79,9 +79,12 @@ record ShardAudit(Position position, List<Claim> sent, List<TargetShard.Result> 
                 .collect(Collectors.toSet());
     }
 
-    /** A document that fails while it is indexed uses a sequence number too. */
+    /** A document that fails while it is indexed uses a sequence number too. Without a response, any may have. */
     private Set<String> findFailed() {
         var failed = new HashSet<>(position.rejected().keySet());
+        if (sent.isEmpty()) {
+            position.target().claims().stream().forEach(claim -> failed.add(claim.id()));
+        }
         answered().filter(each -> !each.result().outcome().isTaken()).forEach(each -> failed.add(each.claim().id()));
         return failed;
     }
