@@ -361,6 +361,10 @@ final class IndexCopy {
                 return Optional.of("document " + id.get() + " has a higher version than in the source, because the"
                         + " target has not accepted a change of index.gc_deletes");
             }
+            var refusal = own.findRefusal();
+            if (refusal.isPresent()) {
+                return refusal;
+            }
         }
         return Optional.empty();
     }

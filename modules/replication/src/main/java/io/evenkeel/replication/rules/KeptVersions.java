@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param dueAt all documents that may need another write have at most this sequence number in the source, or are copied
  *     anyway. They are written once {@code copiedUpTo} has reached it
  * @param unverified the documents that a late versioned write may have changed, or whose versions are being lowered
+ * @param isTargetAhead whether the target may have true versions that the source lacks, because the source is a former
+ *     copy that has not received them. The source gets them after the next reversal
  */
-public record KeptVersions(@Nullable Long checkedUpTo, long dueAt, List<DocumentId> unverified) {
-
-    static final KeptVersions COMPLETE = new KeptVersions(null, -1, List.of());
+public record KeptVersions(@Nullable Long checkedUpTo, long dueAt, List<DocumentId> unverified, boolean isTargetAhead) {
 
     public KeptVersions {
         requireNonNull(unverified);
@@ -28,11 +28,26 @@ public record KeptVersions(@Nullable Long checkedUpTo, long dueAt, List<Document
 
     /** Returns the state of a shard that has been copied without its versions up to this sequence number. */
     public static KeptVersions startingAfter(long highestCopied) {
-        return highestCopied < 0 ? COMPLETE : new KeptVersions(-1L, highestCopied, List.of());
+        return startingAfter(highestCopied, false);
     }
 
-    public KeptVersions checked(long seqNo) {
-        return new KeptVersions(seqNo < dueAt ? Long.valueOf(seqNo) : null, dueAt, unverified);
+    private static KeptVersions startingAfter(long highestCopied, boolean isTargetAhead) {
+        return new KeptVersions(highestCopied < 0 ? null : Long.valueOf(-1), highestCopied, List.of(), isTargetAhead);
+    }
+
+    /**
+     * Returns the state for the opposite direction.
+     *
+     * @param highestCopied the sequence number of the new source up to which the new target has its documents
+     */
+    KeptVersions reversed(long highestCopied) {
+        return startingAfter(isTargetAhead ? highestCopied : -1, checkedUpTo != null);
+    }
+
+    /** @param keepsHigher whether a document has kept a higher version than in the source */
+    public KeptVersions checked(long seqNo, boolean keepsHigher) {
+        return new KeptVersions(seqNo < dueAt ? Long.valueOf(seqNo) : null, dueAt, unverified,
+                isTargetAhead || keepsHigher);
     }
 
     KeptVersions withUnverified(List<DocumentId> ids, long highestCopied) {
@@ -40,11 +55,12 @@ public record KeptVersions(@Nullable Long checkedUpTo, long dueAt, List<Document
             return this;
         }
         return new KeptVersions(checkedUpTo, Math.max(dueAt, highestCopied),
-                Stream.concat(unverified.stream(), ids.stream()).distinct().toList());
+                Stream.concat(unverified.stream(), ids.stream()).distinct().toList(), isTargetAhead);
     }
 
     KeptVersions verified(Collection<String> ids) {
         var done = Set.copyOf(ids);
-        return new KeptVersions(checkedUpTo, dueAt, unverified.stream().filter(id -> !done.contains(id.id())).toList());
+        return new KeptVersions(checkedUpTo, dueAt, unverified.stream().filter(id -> !done.contains(id.id())).toList(),
+                isTargetAhead);
     }
 }

@@ -363,9 +363,8 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 List.of(), null, null, reverseVersions());
     }
 
-    /** The old source has its own versions, so none is left to copy. */
     private @Nullable KeptVersions reverseVersions() {
-        return versions == null ? null : KeptVersions.COMPLETE;
+        return versions == null ? null : versions.reversed(target.ownUpTo());
     }
 
     /**

@@ -1,10 +1,12 @@
 package io.evenkeel.replication.shard;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.DocumentReader;
 import io.evenkeel.elasticsearch.index.VersionSum;
 import io.evenkeel.replication.cluster.Clusters;
@@ -51,6 +53,7 @@ public final class VersionSync {
     /** The shard is sampled at the start, and whenever its writes have doubled. A single pass may read too few. */
     private volatile long nextSampleAt;
     private volatile @Nullable Failure failure;
+    private volatile @Nullable String refusal;
     private final AtomicInteger failedAttempts = new AtomicInteger();
 
     VersionSync(Clusters clusters, IndexDefinition definition, int number, ShardWriter writer, VersionChoice choice) {
@@ -82,6 +85,11 @@ public final class VersionSync {
     /** Returns the id of a document that has kept a higher version than in the source. */
     public Optional<String> findTooHigh() {
         return writer.findTooHigh();
+    }
+
+    /** Describes a document that has kept a wrong version, because the target has rejected it in this process. */
+    public Optional<String> findRefusal() {
+        return Optional.ofNullable(refusal);
     }
 
     /** Makes the position and the {@link VersionChoice} of the index agree. */
@@ -202,7 +210,7 @@ public final class VersionSync {
         var shard = new RemoteTargetShard(target, definition, format, clusters.limits());
         var before = shard.get(listed.stream().map(Hit::documentId).toList());
         // If the source began as a copy of the target, a higher version in the target may be the true one.
-        boolean mayLower = !source.index().createdAt().isAfter(target.index().createdAt());
+        boolean mayLower = !versions.isTargetAhead() && !source.index().createdAt().isAfter(target.index().createdAt());
         var wrong = listed.stream().filter(hit -> isWrong(hit, before.get(hit.id()), mayLower)).map(Hit::id).toList();
         long end = Math.min(page.end(), range.upTo());
         if (!wrong.isEmpty()) {
@@ -210,17 +218,24 @@ public final class VersionSync {
                     .visit(source, Searchable.query(wrong), new SeqNoRange(range.after(), end), format.maxHits(),
                             format.inSource(), documents -> copyAgain(source, shard, documents, before));
         }
+        boolean keepsHigher = !mayLower && listed.stream().anyMatch(hit -> isHigher(hit, before.get(hit.id())));
         writer.update(position -> position.lacksVersions()
-                ? position.withVersions(requireNonNull(position.versions()).checked(end))
+                ? position.withVersions(requireNonNull(position.versions()).checked(end, keepsHigher))
                 : position);
     }
 
     private static boolean isWrong(Hit original, @Nullable Hit copy, boolean mayLower) {
-        return copy != null
-                && (copy.version() < original.version() || (mayLower && copy.version() > original.version()));
+        return (copy != null && copy.version() < original.version()) || (mayLower && isHigher(original, copy));
     }
 
-    /** Leaves out the documents that a pass has written since {@code before}, because they may be newer. */
+    private static boolean isHigher(Hit original, @Nullable Hit copy) {
+        return copy != null && copy.version() > original.version();
+    }
+
+    /**
+     * Leaves out the documents that a pass has written since {@code before}, because they may be newer, and those that
+     * are sent again anyway.
+     */
     private void copyAgain(PrimaryShard source, TargetShard target, List<Hit> documents, Map<String, Hit> before)
             throws ClusterException, InterruptedException {
         var _ = source.awaitDurable();
@@ -228,9 +243,32 @@ public final class VersionSync {
             synchronized (writer) {
                 var now = new HashMap<>(target.get(part.stream().map(Hit::documentId).toList()));
                 now.values().removeIf(hit -> hit.seqNo() != requireNonNull(before.get(hit.id())).seqNo());
+                writer.position().findDiffering().forEach(id -> now.remove(id.id()));
                 var unchanged = part.stream().filter(hit -> hit.source() != null && now.containsKey(hit.id())).toList();
-                writer.write(target, unchanged, List.of(), ShardWriter.Advance.NONE);
+                writer.write(target, unchanged, List.of(), position -> withoutIntact(position, target, now));
             }
         }
+    }
+
+    /**
+     * The mapping may have become stricter since a document was copied. If the target then rejects its version, the
+     * copy still has its content, and so is complete.
+     *
+     * @param before the documents of the target before the write
+     */
+    private Position withoutIntact(Position position, TargetShard target, Map<String, Hit> before)
+            throws ClusterException {
+        var refused = position.rejectedIds().stream().filter(id -> before.containsKey(id.id())).toList();
+        var after = target.get(refused);
+        var intact = refused.stream()
+                .map(DocumentId::id)
+                .filter(id -> after.containsKey(id) && after.get(id).seqNo() == requireNonNull(before.get(id)).seqNo())
+                .toList();
+        if (!intact.isEmpty()) {
+            String reason = requireNonNull(position.rejected().get(intact.getFirst())).reason();
+            refusal = "document " + intact.getFirst() + " keeps another version than in the source, because "
+                    + requireNonNullElse(reason, "the target rejects it");
+        }
+        return position.withRejected(intact, Map.of());
     }
 }

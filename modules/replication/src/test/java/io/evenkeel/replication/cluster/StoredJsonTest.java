@@ -38,7 +38,8 @@ final class StoredJsonTest {
                        "versioned": {"routing": "r", "term": 1, "isRepeatable": false MORE} MORE}] MORE}] MORE} MORE},
                      "rejected": {"2": {"routing": null, "reason": "too large" MORE}},
                      "outdated": [{"id": "3", "routing": "r" MORE}], "rewoundAt": null,
-                     "versions": {"checkedUpTo": 4, "dueAt": 9, "unverified": [{"id": "4", "routing": null MORE}] MORE},
+                     "versions": {"checkedUpTo": 4, "dueAt": 9, "unverified": [{"id": "4", "routing": null MORE}],
+                     "isTargetAhead": true MORE},
                      "stopped": {"code": "FOREIGN_WRITE", "message": "any text" MORE} MORE}""",
             "registry", """
                     {"links": {"shop-2": LINK}, "definitions": {"templates.shop": [1]}, "retired": [
