@@ -49,7 +49,8 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             @Nullable Failure failure) {}
 
     /** Computes the plan without changing anything. It does not detect foreign writes; only a real run does. */
-    static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayResync) throws ClusterException {
+    static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayResync, List<String> adopted)
+            throws ClusterException {
         var entries = new TreeMap<String, Entry>();
         var copied = new ArrayList<String>();
         var warnings = new ArrayList<String>();
@@ -78,7 +79,8 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             }
         }
         boolean hasSourceLostData = Failure.hasSourceLostData(entries.values().stream().map(Entry::failure));
-        var definitions = new DefinitionCopy(clusters, rules.selection(), copied, true).copy(hasSourceLostData);
+        var definitions = new DefinitionCopy(clusters, rules.selection(), copied, true).afterAdopting(adopted)
+                .copy(hasSourceLostData);
         warnings.addAll(definitions.warnings());
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
         excluded.removeAll(rules.names());

@@ -150,8 +150,13 @@ public final class Replicator implements AutoCloseable {
 
     /** Computes a dry run. Do not call this on a replicator that has been {@linkplain #start started}. */
     public Plan plan() throws ClusterException {
+        return plan(List.of());
+    }
+
+    /** @param adopted the definitions that a dry run of {@link #adopt} has listed */
+    public Plan plan(List<String> adopted) throws ClusterException {
         var rules = readRules();
-        return Plan.read(clusters, rules, name -> mayResync(name, rules));
+        return Plan.read(clusters, rules, name -> mayResync(name, rules), adopted);
     }
 
     /**

@@ -39,11 +39,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-@Command(name = "replicate", header = "Continuously copy indices to another cluster", description = """
-        Performs an initial sync of the target, and then copies each write and delete until you press Ctrl-C. It \
-        also copies new indices, mappings, settings, aliases, templates and pipelines. It needs neither Kafka nor a \
-        configuration file, and never changes the source. Positions are stored in the target, so a restart continues \
-        where the last run stopped. The --standby-* options apply to the target.""",
+@Command(name = "replicate", header = "Continuously copy indices to another cluster",
+        description = """
+                Performs an initial sync of the target, and then copies each write and delete until you press Ctrl-C. It \
+                also copies new indices, mappings, settings, aliases, templates, pipelines, stored scripts and synonym sets. It \
+                needs neither Kafka nor a configuration file, and never changes the source. Positions are stored in the \
+                target, so a restart continues where the last run stopped. The --standby-* options apply to the target.""",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:the target has caught up, or the plan has no problem",
                 " 1:an index, a document or a definition was not copied",
@@ -150,10 +151,7 @@ public final class ReplicateCommand implements Callable<Integer> {
                         new ReplicatedCluster(sourceClient, ownSettings.primary()), new ReplicatedCluster(targetClient,
                                 ReplicatedCluster.Bulks.of(targetClient.auth(), compresses), ownSettings.standby()),
                         settings, InstantSource.system(), display::event)) {
-            if (adopt.isGiven()) {
-                AdoptOption.describe(replicator.adopt(adopt.patterns(), dryRun), dryRun).forEach(display::event);
-            }
-            return dryRun ? display.printPlan(replicator.plan()) : run(replicator, display, signal);
+            return adoptAndRun(replicator, display, signal);
         } catch (ClusterException | IllegalStateException failed) {
             if (failed instanceof ClusterException wrong && Failure.of(wrong).effect() == Effect.REFUSE) {
                 throw new ParameterException(spec.commandLine(), wrong.getMessage(), wrong);
@@ -199,6 +197,20 @@ public final class ReplicateCommand implements Callable<Integer> {
         }
         requireBetween("--keep-deleted", time, RetentionRules.SHORTEST_RETENTION, RetentionRules.LONGEST_RETENTION);
         return selection.patterns().stream().distinct().collect(Collectors.toMap(pattern -> pattern, _ -> time));
+    }
+
+    private int adoptAndRun(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)
+            throws ClusterException, InterruptedException, JsonProcessingException {
+        List<String> adopted = List.of();
+        boolean hasProblems = false;
+        if (adopt.isGiven()) {
+            var result = replicator.adopt(adopt.patterns(), dryRun);
+            AdoptOption.describe(result, dryRun).forEach(display::event);
+            adopted = result.copied();
+            hasProblems = !result.problems().isEmpty();
+        }
+        int code = dryRun ? display.printPlan(replicator.plan(adopted)) : run(replicator, display, signal);
+        return code == 0 && hasProblems && (once || dryRun) ? ReplicationDisplay.INCOMPLETE : code;
     }
 
     private int run(Replicator replicator, ReplicationDisplay display, ShutdownSignal signal)

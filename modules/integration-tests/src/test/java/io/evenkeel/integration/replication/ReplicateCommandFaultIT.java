@@ -155,6 +155,19 @@ final class ReplicateCommandFaultIT extends ShopFixture {
     }
 
     @Test
+    void aDryRunPredictsAnAdoptionAndAMistypedNameIsAProblem() throws IOException {
+        replication.createAndCatchUp(1);
+        shop.putPipeline(PRIMARY, "@", "new");
+        shop.putPipeline(STANDBY, "@", "own");
+
+        assertThat(commands.replicate(0, "--dry-run", "--adopt", "pipelines.@")).contains("It would adopt pipelines.@");
+        assertThat(shop.readPipeline(STANDBY, "@")).isEqualTo("own");
+        assertThat(commands.replicate(1, "--once", "--adopt", "pipelines.@,scripts.mistyped"))
+                .contains("pipelines.@: adopted", "nothing to adopt for scripts.mistyped");
+        assertThat(shop.readPipeline(STANDBY, "@")).isEqualTo("new");
+    }
+
+    @Test
     void aStaticSettingNeedsAnOptionAndTheTargetMayHaveItsOwnSettings() throws IOException {
         replication.createAndCatchUp(10);
         shop.changeStatic(PRIMARY, "@", "{'analysis.analyzer.own.tokenizer': 'standard'}");

@@ -70,6 +70,7 @@ public final class DefinitionCopy {
             new ArrayList<>(), new ArrayList<>());
     /** The shared definitions that are equal in both clusters, but that replication would not update. */
     private final List<String> unfollowed = new ArrayList<>();
+    private final Set<String> adopted = new HashSet<>();
     private @Nullable Authorship authorship;
 
     /** @param indices the indices that have a copy. If there is none, the URLs may be swapped, so nothing is copied */
@@ -131,12 +132,14 @@ public final class DefinitionCopy {
      */
     public Result adopt(List<String> patterns) throws ClusterException {
         var paths = indices.isEmpty() ? Set.<String>of() : withUnnamed(findNamed());
+        var unmatched = new ArrayList<>(patterns);
         for (String path : paths) {
             if (patterns.stream().noneMatch(pattern -> IndexPattern.matches(pattern, path)) || isLeftOut(path)) {
                 continue;
             }
             var versions = read(path);
             if (!versions.wanted().isMissingNode() && !Canonical.isOfTheEngine(versions.wanted())) {
+                unmatched.removeIf(pattern -> IndexPattern.matches(pattern, path));
                 try {
                     adopt(versions);
                 } catch (ClusterException refused) {
@@ -144,13 +147,25 @@ public final class DefinitionCopy {
                 }
             }
         }
-        if (result.copied().isEmpty() && result.problems().isEmpty()) {
-            result.problems()
-                    .add("nothing to adopt: " + (indices.isEmpty()
-                            ? "no selected index is being copied from the source"
-                            : "no definition that replication copies matches " + String.join(", ", patterns)));
-        }
+        unmatched
+                .forEach(pattern -> result.problems().add("nothing to adopt for " + pattern + ": " + explain(pattern)));
         return result;
+    }
+
+    private String explain(String unmatched) {
+        if (indices.isEmpty()) {
+            return "no selected index is being copied from the source";
+        }
+        if (clusters.ignores(unmatched)) {
+            return "ignoreDefinitions or --ignore-definition lists it";
+        }
+        return "replication copies no such definition. Name it as KIND.NAME, such as scripts.rank or pipelines.*";
+    }
+
+    /** Lets a dry run treat these definitions as equal, because an earlier step would have adopted them. */
+    public DefinitionCopy afterAdopting(Collection<String> paths) {
+        adopted.addAll(paths);
+        return this;
     }
 
     private void adopt(DefinitionVersions versions) throws ClusterException {
@@ -237,7 +252,7 @@ public final class DefinitionCopy {
     private void copy(DefinitionVersions versions, boolean isNamed) throws ClusterException {
         String path = versions.path();
         boolean isTemplate = ClusterMetadata.isTemplate(path);
-        if (versions.wanted().isMissingNode()) {
+        if (versions.wanted().isMissingNode() || adopted.contains(path)) {
             return;
         }
         if (versions.actual().isMissingNode()) {
