@@ -23,7 +23,7 @@ public record RefusalCheck(Clusters clusters) {
     /** Returns why no new copy of this index may be created, or empty if one may. */
     public Optional<Refusal> findForNewCopy(IndexMetadata source) throws ClusterException {
         var original = clusters.source().state().readDefinition(source);
-        var refusals = list(original);
+        var refusals = RefusalRules.list(original);
         if (!refusals.isEmpty()) {
             return Optional.of(refusals.getFirst());
         }
@@ -106,17 +106,12 @@ public record RefusalCheck(Clusters clusters) {
      */
     public List<Caveat> checkExistingCopy(Definition original) throws ClusterException {
         var caveats = new ArrayList<Caveat>();
-        for (var refusal : list(original)) {
+        for (var refusal : RefusalRules.list(original)) {
             if (!refusal.sparesCopy()) {
                 throw refusal.failure().exception();
             }
             caveats.add(refusal.caveat());
         }
         return caveats;
-    }
-
-    /** Returns all reasons to refuse an index. A new reason belongs here, usually as {@link Refusal#ofNewCopy}. */
-    private List<Refusal> list(Definition original) {
-        return RefusalRules.list(original);
     }
 }
