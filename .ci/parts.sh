@@ -29,6 +29,7 @@ part release apicurio 'the pipeline and the same clients, with Apicurio as the r
 part release lab 'one lab with kcat, the AWS CLI and a drill' '.ci/lab.sh'
 part release interfaces 'the dashboard in a browser, watch, and applications in Python and Spring Boot' 'tagged interfaces'
 part release replication 'all kinds of documents and indices, random faults, and rewinds by real writers' 'tagged replication'
+part release seeding 'copies that start from a snapshot, with crashes, promotions and broken repositories' 'tagged seeding'
 part release verdict 'each verdict on the standby against what a client finds, on Elasticsearch and on the whole OpenSearch' 'tagged verdict && on_whole_opensearch tagged verdict'
 part release engines 'each request of the probes and gates, and rejected writes, on every engine' 'tagged engines && on_whole_opensearch tagged engines'
 part release knn 'replication of the vectors of the k-NN plugin of OpenSearch' 'on_whole_opensearch tagged knn'

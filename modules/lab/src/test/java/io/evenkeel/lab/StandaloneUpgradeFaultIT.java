@@ -1,5 +1,8 @@
 package io.evenkeel.lab;
 
+import java.util.Map;
+import io.evenkeel.replication.rules.Seeds;
+import java.util.UUID;
 import static io.evenkeel.lab.StandaloneSite.LIMIT;
 import static io.evenkeel.lab.StandaloneSite.countWrites;
 import static io.evenkeel.lab.StandaloneSite.ids;
@@ -93,6 +96,12 @@ final class StandaloneUpgradeFaultIT {
                     .contains("evenkeel_generation"));
         }
         assertThat(StoredSample.readValues(site)).contains("\"peak\":{");
+        // The snapshot is of another cluster, so both versions must leave its record alone.
+        String seeds = new String(
+                StoredJson.write(
+                        new Seeds(Map.of(), List.of(new Seeds.Leftover("gone", "seeds", UUID.randomUUID(), "shop")))),
+                UTF_8);
+        Indices.call(site.primary.url(), "PUT", "/evenkeel-replication/_doc/seeds", seeds);
         restartWith(released);
 
         patiently().until(() -> site.run("rewind recover shop").output().contains("with-period"));
@@ -100,6 +109,7 @@ final class StandaloneUpgradeFaultIT {
         patiently().until(() -> ids(site.primary).contains("after-rollback"));
         assertThat(countWrites(site.primary)).as("only the new write was copied").isEqualTo(copied + 3);
         assertOverridesAre(overrides);
+        assertThat(Indices.call(site.primary.url(), "GET", "/evenkeel-replication/_source/seeds", "")).isEqualTo(seeds);
         assertThat(pagesOf(outage)).hasSize(1);
         assertThat(site.aws.journal().calls("UpdateHealthCheck")).hasSize(1);
 

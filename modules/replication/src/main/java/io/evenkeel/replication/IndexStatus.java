@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.seed.SeedProgress;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.replication.rules.Failure;
@@ -15,9 +16,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param failure why the index or one of its shards is not being copied, and what to do; null if nothing is wrong
  * @param differences how the definition of the copy differs from that of the source, and what to do
+ * @param seed the progress of the snapshot or the restore; null unless the copy is being seeded
+ * @param advice what would make the initial sync faster; null if it has ended, or nothing is known to
  */
 public record IndexStatus(String index, State state, Progress progress, @Nullable Failure failure,
-        List<String> differences) {
+        List<String> differences, @Nullable SeedProgress seed, @Nullable String advice) {
 
     static final int EXAMPLES = 3;
 
@@ -66,6 +69,10 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
             List<String> examples, boolean keepsVersions) {
 
         static final Progress NONE = new Progress(0, 0, 0, List.of(), 0, List.of(), false);
+
+        static Progress of(SeedProgress seed) {
+            return new Progress(0, seed.copiedWrites(), seed.writes(), List.of(), 0, List.of(), false);
+        }
 
         /** Returns the oldest {@link ShardLag#writesAsOf}, or null unless every shard has one. */
         @JsonProperty(access = JsonProperty.Access.READ_ONLY)
@@ -117,9 +124,14 @@ public record IndexStatus(String index, State state, Progress progress, @Nullabl
         }
     }
 
+    public IndexStatus(String index, State state, Progress progress, @Nullable Failure failure,
+            List<String> differences) {
+        this(index, state, progress, failure, differences, null, null);
+    }
+
     IndexStatus withDifferences(List<String> more) {
         return new IndexStatus(index, state, progress, failure,
-                Stream.concat(differences.stream(), more.stream()).toList());
+                Stream.concat(differences.stream(), more.stream()).toList(), seed, advice);
     }
 
     /** Returns whether every shard is being copied and has caught up at least once. */

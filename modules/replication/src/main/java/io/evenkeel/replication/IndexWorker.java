@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.seed.SeedProgress;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.time.Durations;
@@ -50,6 +51,7 @@ final class IndexWorker {
     private final Replicator.Settings settings;
     private final Executor threads;
     private final Consumer<String> events;
+    private final Seeding seeding;
     private final CopyCloser closing;
     private final Job main;
 
@@ -78,8 +80,9 @@ final class IndexWorker {
      *     index is stopped or its definition differs. The request lapses once the index has caught up without a
      *     difference
      */
-    IndexWorker(String name, Clusters clusters, Replicator.Settings settings, Executor threads, Consumer<String> events,
-            boolean mayResync, Instant now) {
+    IndexWorker(String name, Clusters clusters, Replicator.Settings settings, Seeding seeding, Executor threads,
+            Consumer<String> events, boolean mayResync, Instant now) {
+        this.seeding = seeding;
         this.name = name;
         this.clusters = clusters;
         this.settings = settings;
@@ -98,7 +101,7 @@ final class IndexWorker {
      */
     void beforePoll() {
         wasResyncDue = mayResync;
-        wasRunning = main.isRunning();
+        wasRunning = main.isRunning() || seeding.isActive(name);
         wasCopying = copy != null && copy.isCopying();
     }
 
@@ -142,7 +145,8 @@ final class IndexWorker {
     }
 
     IndexStatus status(Step step) {
-        var progress = copy == null ? IndexStatus.Progress.NONE : copy.progress();
+        var seed = seeding.findProgress(name);
+        var progress = findProgress(seed);
         var failure = findFailure(step);
         long synced = copy == null ? 0 : copy.countSyncedWrites();
         if (failure.isEmpty() || synced != syncedWrites) {
@@ -152,7 +156,15 @@ final class IndexWorker {
         var state = failure.isPresent() ? stateAfter(failure.get()) : stateDuring(step, progress);
         var followed = findCopy(step);
         return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null),
-                followed == null ? List.of() : followed.definition().differences());
+                followed == null ? List.of() : followed.definition().differences(), seed,
+                state == State.SYNCING ? seeding.findAdvice(name) : null);
+    }
+
+    private IndexStatus.Progress findProgress(@Nullable SeedProgress seed) {
+        if (copy != null) {
+            return copy.progress();
+        }
+        return seed == null ? IndexStatus.Progress.NONE : IndexStatus.Progress.of(seed);
     }
 
     private static State stateAfter(Failure failure) {
@@ -225,7 +237,8 @@ final class IndexWorker {
             case Step.AwaitSuccessor _ -> findStop();
             case Step.Create _,
                     Step.Retire _,
-                    Step.FinishRetiring _ -> main.findFailure();
+                    Step.FinishRetiring _ ->
+                seeding.isActive(name) ? seeding.findFailure(name) : main.findFailure();
         };
     }
 
@@ -325,7 +338,8 @@ final class IndexWorker {
                     Step.Wait _,
                     Step.AwaitSuccessor _ -> {
             }
-            case Step.Create create -> change(() -> new CopyCreator(clusters, events).create(create, rules));
+            case Step.Create create ->
+                start(() -> new CopyCreator(clusters, events).create(create, rules, seeding::offer));
             case Step.Retire retire -> change(() -> new Retirement(clusters, events).afterDeletion(name, retire));
             case Step.FinishRetiring(var retired) -> change(() -> new Retirement(clusters, events).finish(retired));
             case Step.Close close -> close(close);
@@ -335,8 +349,12 @@ final class IndexWorker {
     }
 
     private void change(ConcurrencyLimits.Work work) {
-        if (!wasRunning && !wasCopying) {
-            main.start(() -> clusters.limits().run(ConcurrencyLimits.Lane.FOLLOW, work));
+        start(() -> clusters.limits().run(ConcurrencyLimits.Lane.FOLLOW, work));
+    }
+
+    private void start(ConcurrencyLimits.Work work) {
+        if (!wasRunning && !wasCopying && !seeding.isActive(name)) {
+            main.start(work);
         }
     }
 

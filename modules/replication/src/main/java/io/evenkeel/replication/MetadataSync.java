@@ -55,6 +55,7 @@ final class MetadataSync {
     private List<?> restDoneFor = List.of();
     private Deadline notBefore = Deadline.after(Duration.ZERO);
     private Deadline due = notBefore;
+    private Deadline registryRests = notBefore;
     private Deadline givesUp = Deadline.after(IndexWorker.PATIENCE);
     private List<String> aliasProblems = List.of();
     private List<String> otherProblems = List.of();
@@ -81,7 +82,8 @@ final class MetadataSync {
     boolean run(IndexRules rules, AliasRules aliases, List<AliasRules.Decision> decisions,
             Map<String, IndexStatus> statuses, boolean isSourceWhole, boolean isUrgent) {
         blockedAliases = describeBlocked(decisions, aliases, statuses);
-        boolean isDone = moveAliases(rules, decisions);
+        boolean isDone = moveAliases(rules, decisions,
+                aliases.steps().values().stream().anyMatch(Step.Create.class::isInstance));
         // Do not expire retired copies if the source has lost data or has unavailable shards, because an operator may
         // need them.
         boolean hasSourceLostData = Failure.hasSourceLostData(statuses.values().stream().map(IndexStatus::failure));
@@ -126,14 +128,20 @@ final class MetadataSync {
         return Optional.empty();
     }
 
-    private boolean moveAliases(IndexRules rules, List<AliasRules.Decision> decisions) {
+    /** @param isCreating whether copies are still being created, so that more aliases will soon be ready */
+    private boolean moveAliases(IndexRules rules, List<AliasRules.Decision> decisions, boolean isCreating) {
+        if (isCreating && !registryRests.hasPassed()) {
+            return false;
+        }
         var state = List.of(rules.source().stateUuid(), rules.target().stateUuid(), decisions);
         if (!state.equals(aliasesDoneFor) || due.hasPassed()) {
             try {
                 if (!rules.rememberAliases(rules.registry(), decisions).equals(rules.registry())) {
-                    clusters.store().update(stored -> rules.rememberAliases(stored, decisions));
+                    registryRests = Deadline.after(clusters.store()
+                            .update(stored -> rules.rememberAliases(stored, decisions))
+                            .restAfterWrite());
                 }
-                var result = new AliasCopy(clusters, events).apply(decisions, rules.registry());
+                var result = new AliasCopy(clusters, events).apply(decisions);
                 aliasProblems = result.problems();
                 aliasesDoneFor = result.isDone() ? state : List.of();
             } catch (ClusterException failed) {

@@ -1,5 +1,7 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.definition.SyncMethod;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
@@ -44,12 +46,13 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
      *
      * @param documents the number of documents in the source, including nested ones
      * @param changedSettings the names of the settings that would change in an existing copy
+     * @param usesSnapshot whether the new copy would be seeded from a snapshot
      */
     public record Entry(String index, Action action, long documents, List<String> changedSettings,
-            @Nullable Failure failure) {}
+            @Nullable Failure failure, boolean usesSnapshot) {}
 
     /** Computes the plan without changing anything. It does not detect foreign writes; only a real run does. */
-    static Plan read(Clusters clusters, IndexRules rules, Predicate<String> mayResync, List<String> adopted)
+    static Plan read(Clusters clusters, IndexRules rules, Pace pace, Predicate<String> mayResync, List<String> adopted)
             throws ClusterException {
         var entries = new TreeMap<String, Entry>();
         var copied = new ArrayList<String>();
@@ -73,6 +76,9 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                             .mapToLong(ShardStats::documents)
                             .sum();
             var entry = readEntry(clusters, rules, name, documents, mayResync.test(name), warnings::add);
+            if (source != null && (entry.action() == Action.CREATE || entry.action() == Action.RESYNC)) {
+                entry = withMethod(entry, clusters, source, pace, warnings::add);
+            }
             entries.put(entry.index(), entry);
             if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.RESYNC).contains(entry.action())) {
                 copied.add(name);
@@ -115,11 +121,23 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
         if (action == Action.RESYNC && source != null) {
             var refusal = new RefusalCheck(clusters).findForNewCopy(source);
             if (refusal.isPresent()) {
-                return new Entry(Selection.label(name), Action.REFUSE, documents, List.of(), refusal.get().failure());
+                return new Entry(Selection.label(name), Action.REFUSE, documents, List.of(), refusal.get().failure(),
+                        false);
             }
         }
         return new Entry(Selection.label(name), action, documents,
-                action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure);
+                action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure, false);
+    }
+
+    private static Entry withMethod(Entry entry, Clusters clusters, IndexMetadata source, Pace pace,
+            Consumer<String> warnings) throws ClusterException {
+        var method = SyncMethod.choose(clusters, source, clusters.source().state().readDefinition(source),
+                pace.seedAbove(), null);
+        if (method instanceof SyncMethod.Documents(String advice) && advice != null) {
+            warnings.accept(entry.index() + ": " + advice);
+        }
+        return new Entry(entry.index(), entry.action(), entry.documents(), entry.changedSettings(), entry.failure(),
+                method instanceof SyncMethod.Snapshot);
     }
 
     private static Action check(Clusters clusters, IndexRules rules, Step step) throws ClusterException {

@@ -49,6 +49,14 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
         return isSettled ? Outcome.CAUGHT_UP : Outcome.SYNCING;
     }
 
+    /** Returns what would make the running initial syncs faster, each with the name of its index. */
+    public List<String> listAdvice() {
+        return indices.stream()
+                .filter(index -> index.advice() != null)
+                .map(index -> index.index() + ": " + index.advice())
+                .toList();
+    }
+
     /** Returns the indices for which a lag is reported: those that follow their source, and those that wait. */
     public List<IndexStatus> findFollowing() {
         return indices.stream()

@@ -120,6 +120,7 @@ public final class Replicator implements AutoCloseable {
     private final CatalogReader catalogs;
     private final MetadataSync metadataSync;
     private final OwnerCheck owners;
+    private final Seeding seeding;
     private final OldAliases oldAliases = new OldAliases();
     private final PendingAliases pendingAliases;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -144,6 +145,7 @@ public final class Replicator implements AutoCloseable {
         clusters = new Clusters(source, target, settings.pace().parallel(), clock);
         catalogs = new CatalogReader(clusters, settings.selection(), Set.of());
         owners = new OwnerCheck(clusters);
+        seeding = new Seeding(clusters, settings, threads, events);
         pendingAliases = new PendingAliases(clusters.source());
         metadataSync = new MetadataSync(clusters, settings, events);
     }
@@ -156,7 +158,7 @@ public final class Replicator implements AutoCloseable {
     /** @param adopted the definitions that a dry run of {@link #adopt} has listed */
     public Plan plan(List<String> adopted) throws ClusterException {
         var rules = readRules();
-        return Plan.read(clusters, rules, name -> mayResync(name, rules), adopted);
+        return Plan.read(clusters, rules, settings.pace(), name -> mayResync(name, rules), adopted);
     }
 
     /**
@@ -322,10 +324,11 @@ public final class Replicator implements AutoCloseable {
     private void poll(IndexRules rules, Instant now) throws ClusterException {
         var names = rules.names();
         workers.keySet().retainAll(names);
-        names.forEach(name -> workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, threads,
-                events, isFirstPoll && mayResync(name, rules), now)));
+        names.forEach(name -> workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, seeding,
+                threads, events, isFirstPoll && mayResync(name, rules), now)));
 
         var early = each((name, _) -> rules.next(name, _ -> false));
+        seeding.poll(rules, early.values().stream().anyMatch(Step.Create.class::isInstance));
         var followed = new ArrayList<Step.Follow>();
         for (var step : early.values()) {
             if (step instanceof Step.Follow follow) {
@@ -356,7 +359,7 @@ public final class Replicator implements AutoCloseable {
             OldAliases.Kept kept, Instant now) throws ClusterException {
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
-        boolean isSettled = true;
+        boolean isSettled = seeding.isSettled();
         for (var each : workers.entrySet()) {
             var worker = each.getValue();
             var step = kept.postpone(each.getKey(), rules.next(each.getKey(), isReady));
@@ -414,6 +417,7 @@ public final class Replicator implements AutoCloseable {
             warnings.addAll(describeUnusedSettings(rules));
         }
         warnings.addAll(metadataSync.warnings());
+        warnings.addAll(seeding.warnings());
         for (String name : rules.findIgnored()) {
             warnings.add("the stored state lists " + name + ", which is outside the selection, so replication ignores"
                     + " it. If it is an old copy, delete it in the target, or select it by name."

@@ -45,6 +45,8 @@ final class ShardWorker {
      * ({@code LONG_SEARCH}), so that it does not delay fast ones.
      */
     private static final Duration LONG_SEARCH = Duration.ofSeconds(2);
+    /** The first delete search of a shard with more documents counts as slow. */
+    private static final int LARGE_SHARD = 1_000_000;
     private static final Duration LONGEST_REST = Duration.ofSeconds(30);
 
     /** The statistics of the primary shard in both clusters. */
@@ -64,7 +66,8 @@ final class ShardWorker {
     private long sourceWrites;
     private volatile boolean hasJustSearched;
     private volatile Deadline nextRetry = Deadline.after(Duration.ZERO);
-    private volatile ConcurrencyLimits.Lane searchLane = ConcurrencyLimits.Lane.SEARCH;
+    /** Null before the first delete search. */
+    private volatile ConcurrencyLimits.@Nullable Lane searchLane;
 
     /**
      * Whether this process, or another running one, has verified the stored position against both shards. No lag is
@@ -241,7 +244,7 @@ final class ShardWorker {
         boolean needsVersions = isVerified && stats != null && copy.versions().isPending();
         if (needsSearchForDeletes() && !(needsVersions && hasJustSearched)) {
             var began = copy.position().orElseThrow();
-            search.start(() -> clusters.limits().run(searchLane, () -> {
+            search.start(() -> clusters.limits().run(chooseSearchLane(began), () -> {
                 var slow = Deadline.after(LONG_SEARCH);
                 proceed.run();
                 refresh.run();
@@ -257,6 +260,16 @@ final class ShardWorker {
         } else {
             search.forgetFailures();
         }
+    }
+
+    private ConcurrencyLimits.Lane chooseSearchLane(Position position) {
+        var known = searchLane;
+        if (known != null) {
+            return known;
+        }
+        return position.target().documents() > LARGE_SHARD
+                ? ConcurrencyLimits.Lane.LONG_SEARCH
+                : ConcurrencyLimits.Lane.SEARCH;
     }
 
     private boolean needsSearchForDeletes() {

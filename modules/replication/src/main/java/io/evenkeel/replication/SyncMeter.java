@@ -49,11 +49,16 @@ public final class SyncMeter {
                 .filter(index -> !NOT_COPYING.contains(index.state()))
                 .map(IndexStatus::progress)
                 .toList();
+        long seeded = status.indices()
+                .stream()
+                .filter(index -> index.seed() != null)
+                .mapToLong(index -> index.progress().copiedWrites())
+                .sum();
         // A new index adds its whole backlog at once. The task name includes the number of indices, so that the
         // measurement restarts.
         return measure("copying " + copying.stream().filter(each -> each.writes() > 0).count(),
                 copying.stream().mapToLong(each -> Math.min(each.copiedWrites(), each.writes())).sum(),
-                copying.stream().mapToLong(IndexStatus.Progress::writes).sum(), documents, now);
+                copying.stream().mapToLong(IndexStatus.Progress::writes).sum(), documents + seeded, now);
     }
 
     /**

@@ -132,7 +132,11 @@ final class ReplicateCostFaultIT extends ShopFixture {
     }
 
     @Test
-    void bulkRequestsAreCompressed() {
+    void bulkRequestsToADistantClusterAreCompressed() {
+        target.fault = (_, _) -> {
+            Thread.sleep(10);
+            return 0;
+        };
         shop.create("@", 1, "");
         shop.bulk(PRIMARY, "@",
                 IntStream.range(0, 100).mapToObj(_ -> "{'index': {}}\n{'text': '" + "shoe ".repeat(2_000) + "'}"));
@@ -141,6 +145,42 @@ final class ReplicateCostFaultIT extends ShopFixture {
 
         shop.assertEqual("@");
         assertThat(target.sentBytes).hasValueLessThan(100 * 10_000 / 10);
+    }
+
+    @Test
+    void manyIndicesShareTheWritesOfTheRegistryAndTheRequestsForTheirAliases() {
+        int indices = 30;
+        for (int number = 0; number < indices; number++) {
+            shop.create("@-" + number, 1, "'aliases': {'@-%1$d-read': {}, '@-%1$d-write': {}}".formatted(number));
+        }
+        recordRequestsOf(target);
+        replication.catchUp();
+
+        assertThat(shop.alias("@-*-read")).hasSize(indices);
+        assertThat(count("/_doc/registry?pipeline")).isLessThan(2 * indices);
+        assertThat(count("/_aliases")).isLessThan(indices);
+    }
+
+    @Test
+    void manyShardsWithFewWritesShareTheirReadsOfTheStatistics() {
+        int shards = 40;
+        shop.create("@", shards, "");
+        shop.write("@", IntStream.range(0, 400), 1);
+        replication.catchUp();
+        try (var live = new LiveReplication(shop, "@")) {
+            live.awaitStatus(ReplicationStatus::isSettled);
+            source.fault = (path, _) -> {
+                requests.add(path);
+                Thread.sleep(path.contains("/_stats") ? 200 : 0);
+                return 0;
+            };
+            shop.write("@", IntStream.range(400, 600), 1);
+            var written = Instant.now();
+            live.awaitStatus(status -> status.indices().getFirst().hasCaughtUpWith(written));
+
+            assertThat(count("/_stats")).isLessThan(shards);
+        }
+        shop.assertEqual("@");
     }
 
     @ParameterizedTest

@@ -157,7 +157,7 @@ public final class CompareCommand implements Callable<Integer> {
 
     private List<CompareReport.Row> compareDirectly(ClusterPair clusters, DefinitionComparison.Result definitions,
             List<String> names, Function<String, Duration> defaultLag, Map<String, Boolean> versions, Progress progress)
-            throws InterruptedException {
+            throws ClusterException, InterruptedException {
         var matches = definitions.indices().stream().filter(match -> names.contains(match.asked())).toList();
         var compared = new DirectComparisons(clusters.names(),
                 name -> Objects.requireNonNullElse(maxLag, defaultLag.apply(name)), versions, progress)

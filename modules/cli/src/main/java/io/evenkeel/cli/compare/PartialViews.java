@@ -1,5 +1,6 @@
 package io.evenkeel.cli.compare;
 
+import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.cli.compare.CompareReport.Row;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
@@ -20,7 +21,7 @@ final class PartialViews {
     private static List<Row> note(ClusterClient cluster, List<Row> rows) {
         try {
             var view = PartialView.of(cluster);
-            return rows.stream().map(row -> note(view, row)).toList();
+            return Concurrently.map(rows, Concurrently.READS, row -> note(view, row));
         } catch (ClusterException failed) {
             return rows.stream().map(row -> noteUnknown(row, failed)).toList();
         }

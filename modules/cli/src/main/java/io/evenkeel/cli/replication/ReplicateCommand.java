@@ -1,5 +1,6 @@
 package io.evenkeel.cli.replication;
 
+import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.BatchSizeOption;
@@ -100,8 +101,13 @@ public final class ReplicateCommand implements Callable<Integer> {
     private Duration pollInterval = Pace.DEFAULT.pollInterval();
 
     @Option(names = "--compress", negatable = true,
-            description = "compress the documents that are sent to the target; default: yes, except with SigV4")
+            description = "compress the documents that are sent to the target; default: yes, except to a nearby target, and with SigV4")
     private @Nullable Boolean compresses;
+
+    @Option(names = "--snapshot-repository", paramLabel = "NAME",
+            description = "start a large index from a snapshot in this repository, which is much faster. The source "
+                    + "writes to it, and the target has it under the same name with readonly: true")
+    private @Nullable String snapshotRepository;
 
     @Option(names = "--allow-close",
             description = "allow closing a copy: while its source index is closed, and briefly to change a static "
@@ -139,6 +145,7 @@ public final class ReplicateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws JsonProcessingException, InterruptedException {
         var settings = settings();
+        var sourceSettings = sourceSettings();
         var from = authOptions.primary(source, null, true);
         var to = authOptions.standby(from, target, null, true);
         var display = new ReplicationDisplay(spec.commandLine(), output, indices, once);
@@ -147,9 +154,9 @@ public final class ReplicateCommand implements Callable<Integer> {
                         new ClusterClient(batchSize.applyTo(authOptions.connect(from, waitsAtStart())), "the source");
                 var targetClient =
                         new ClusterClient(batchSize.applyTo(authOptions.connect(to, waitsAtStart())), "the target");
-                var replicator = new Replicator(
-                        new ReplicatedCluster(sourceClient, ownSettings.primary()), new ReplicatedCluster(targetClient,
-                                ReplicatedCluster.Bulks.of(targetClient.auth(), compresses), ownSettings.standby()),
+                var replicator = new Replicator(new ReplicatedCluster(sourceClient, sourceSettings),
+                        new ReplicatedCluster(targetClient,
+                                new ReplicatedCluster.Bulks(targetClient.auth(), compresses), ownSettings.standby()),
                         settings, InstantSource.system(), display::event)) {
             return adoptAndRun(replicator, display, signal);
         } catch (ClusterException | IllegalStateException failed) {
@@ -172,6 +179,15 @@ public final class ReplicateCommand implements Callable<Integer> {
         var selection = new Selection(selected, queued.collect(Collectors.toSet()));
         return new Replicator.Settings(selection, resynced, pace(), retention(selection),
                 keepVersions.forAll(selection.patterns()), new Permit.ByHand(allowsClose));
+    }
+
+    private PerClusterSettings sourceSettings() {
+        var own = ownSettings.primary();
+        try {
+            return snapshotRepository == null ? own : own.withSnapshotRepository(snapshotRepository);
+        } catch (IllegalArgumentException wrong) {
+            throw new ParameterException(spec.commandLine(), "--snapshot-repository " + wrong.getMessage(), wrong);
+        }
     }
 
     private Pace pace() {

@@ -98,6 +98,7 @@ final class ReplicationDisplay {
         var findings = new LinkedHashMap<>(findWaits(status));
         (isOnce ? List.<String>of() : findings(status))
                 .forEach(finding -> findings.put(new Finding(finding, null), finding));
+        status.listAdvice().forEach(advice -> findings.put(new Finding(advice, null), advice));
         findings.entrySet()
                 .stream()
                 .filter(finding -> !reported.contains(finding.getKey()))
@@ -132,7 +133,15 @@ final class ReplicationDisplay {
         long writes = all.stream().mapToLong(IndexStatus.Progress::writes).sum() + syncing.size();
         bar.report("copying " + (syncing.size() == 1 ? syncing.getFirst().index() : "the indices"),
                 all.stream().mapToLong(progress -> Math.min(progress.copiedWrites(), progress.writes())).sum(), writes,
-                sync.map(SyncProgress::describeRate));
+                describeSync(syncing, sync));
+    }
+
+    private static Optional<String> describeSync(List<IndexStatus> syncing, Optional<SyncProgress> sync) {
+        var seed = syncing.size() == 1 ? syncing.getFirst().seed() : null;
+        if (seed == null) {
+            return sync.map(SyncProgress::describeRate);
+        }
+        return Optional.of(seed.describe() + sync.map(known -> ", " + known.describeRemaining()).orElse(""));
     }
 
     /** Puts the indices that have no lag first, so that nobody takes the lag of the others for theirs. */
@@ -267,12 +276,13 @@ final class ReplicationDisplay {
         var problems = new ArrayList<String>();
         for (var entry : plan.indices()) {
             table.row(entry.index(), Counts.exact(entry.documents()), switch (entry.action()) {
-                case CREATE -> "create and sync";
+                case CREATE -> entry.usesSnapshot() ? "restore from a snapshot, and sync" : "create and sync";
                 case CONTINUE -> entry.changedSettings().isEmpty()
                         ? "continue"
                         : "continue, and change " + String.join(", ", entry.changedSettings());
                 case CLOSED -> "nothing to copy: it is closed in the source, and its copy is complete";
-                case RESYNC -> "keep what the target has as a hidden index, and resync";
+                case RESYNC -> "keep what the target has as a hidden index, and resync"
+                        + (entry.usesSnapshot() ? " from a snapshot" : "");
                 case RETIRE -> "keep the copy as a hidden index: the source has deleted its original";
                 case WAIT -> note(problems, entry, State.WAITING);
                 case REFUSE -> note(problems, entry, State.REFUSED);

@@ -21,10 +21,12 @@ public record SyncProgress(int percent, long documentsPerSecond, @Nullable Long 
 
     /** Like {@link #describe}, but without the percentage. */
     public String describeRate() {
-        return Counts.exact(documentsPerSecond, "document") + "/s, "
-                + (remainingSeconds == null
-                        ? "remaining time unknown"
-                        : "about " + ReportTimes.length(Duration.ofSeconds(remainingSeconds)) + " left");
+        return Counts.exact(documentsPerSecond, "document") + "/s, " + describeRemaining();
     }
 
+    public String describeRemaining() {
+        return remainingSeconds == null
+                ? "remaining time unknown"
+                : "about " + ReportTimes.length(Duration.ofSeconds(remainingSeconds)) + " left";
+    }
 }

@@ -35,6 +35,8 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
      * The size limit of the documents in one request. It leaves room for the action line that precedes each document.
      */
     private static final int PART_BYTES = 6 << 20;
+    /** The usual size of an action line without its id. */
+    private static final int ACTION_BYTES = 64;
     private static final Pattern STORED_VERSION = Pattern.compile("(?s).*current version \\[(\\d+)]");
 
     /**
@@ -61,7 +63,7 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
     }
 
     public byte[] body() {
-        var body = new ByteArrayOutputStream();
+        var body = new ByteArrayOutputStream(writes.stream().mapToInt(write -> write.bytes() + ACTION_BYTES).sum());
         for (var write : writes) {
             byte[] source = write.source();
             String action = appends || write.condition() instanceof Write.Absent ? "create" : "index";

@@ -71,17 +71,26 @@ public final class ClusterClient implements AutoCloseable {
     private static final Duration RECHECK_PIPELINES_AFTER = Duration.ofMinutes(1);
     /** After a cluster has rejected all scripts, how long no reader tries one. Only a restart can enable them. */
     private static final Duration RECHECK_SCRIPTS_AFTER = Duration.ofMinutes(10);
+    /**
+     * A cluster that has responded within this time is in the same Region. Load only lengthens a response time, so a
+     * distant cluster never looks near.
+     */
+    private static final Duration NEAR_WITHIN = Duration.ofMillis(5);
+    /** How long a cluster counts as near after such a response. The same URL may later lead to another Region. */
+    private static final Duration NEAR_FOR = Duration.ofMinutes(10);
     /** Pins a request to one host. Elastic's client has no request option that stops it from trying the next node. */
     private static final ScopedValue<HttpHost> ONLY_HOST = ScopedValue.newInstance();
 
     private final ClusterAccess access;
     private final String name;
     private final PrimaryPreference primaries = new PrimaryPreference();
+    private final LargeRequests largeRequests = new LargeRequests();
     private volatile SSLContext tls;
     private volatile Rest5Client client;
     private volatile HttpHost lastResponded;
     private volatile Deadline lacksSearchPipelinesUntil = Deadline.after(Duration.ZERO);
     private volatile Deadline lacksScriptsUntil = Deadline.after(Duration.ZERO);
+    private volatile Deadline isNearUntil = Deadline.after(Duration.ZERO);
 
     public ClusterClient(ClusterAccess access) {
         this(access, ClusterResponse.UNNAMED);
@@ -187,6 +196,16 @@ public final class ClusterClient implements AutoCloseable {
         return postOnce(path, Gzip.compress(json), declaring);
     }
 
+    /** Returns whether the link to the cluster is so short that compression would cost more time than it saves. */
+    public boolean isNear() {
+        return !isNearUntil.hasPassed();
+    }
+
+    /** Returns the limit that all large reads and writes through this client share. */
+    public LargeRequests largeRequests() {
+        return largeRequests;
+    }
+
     public RequestCredentials auth() {
         return access.auth();
     }
@@ -246,6 +265,10 @@ public final class ClusterClient implements AutoCloseable {
         var options = RequestOptions.DEFAULT.toBuilder()
                 .setHttpAsyncResponseConsumerFactory(new BasicAsyncResponseConsumerFactory(maxResponseBytes));
         authenticate(auth, method, path, json).forEach(options::addHeader);
+        if (isNear()) {
+            // Without this header, the HTTP client asks for gzip.
+            options.addHeader("Accept-Encoding", "identity");
+        }
         request.setOptions(options);
         try {
             var response = perform(request);
@@ -278,8 +301,13 @@ public final class ClusterClient implements AutoCloseable {
 
     private Response perform(Request request) throws IOException {
         try {
+            var far = Deadline.after(NEAR_WITHIN);
             var response = current().performRequest(request);
             lastResponded = response.getHost();
+            // An error may come from a nearby proxy instead of the cluster.
+            if (!far.hasPassed() && response.getStatusCode() == 200) {
+                isNearUntil = Deadline.after(NEAR_FOR);
+            }
             return response;
         } catch (ResponseException serverError) {
             return serverError.getResponse();

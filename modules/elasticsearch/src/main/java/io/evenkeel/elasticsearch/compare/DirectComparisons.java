@@ -1,5 +1,6 @@
 package io.evenkeel.elasticsearch.compare;
 
+import io.evenkeel.elasticsearch.Concurrently;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.IndexPattern;
@@ -11,7 +12,6 @@ import io.evenkeel.elasticsearch.definition.IndexMatch;
 import io.evenkeel.elasticsearch.index.IndexClient;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -33,6 +33,8 @@ public record DirectComparisons(Names names, Function<String, Duration> maxLag, 
      * flight.
      */
     private static final int AT_ONCE = 32;
+    /** A full pass of an index with more documents runs alone, and shows its own progress. */
+    private static final int SMALL_INDEX = 10_000;
 
     /**
      * The result of comparing one index between the clusters.
@@ -41,28 +43,29 @@ public record DirectComparisons(Names names, Function<String, Duration> maxLag, 
      */
     public record Row(String index, @Nullable IndexResult result, @Nullable String error) {}
 
-    public List<Row> compare(List<IndexMatch> matches, boolean isFull) throws InterruptedException {
+    public List<Row> compare(List<IndexMatch> matches, boolean isFull) throws ClusterException, InterruptedException {
         var rows = new ArrayList<Row>();
         for (var window : matches.stream().gather(Gatherers.windowFixed(AT_ONCE)).toList()) {
-            var pending = new LinkedHashMap<String, DirectComparison.Pending>();
-            for (var match : window) {
-                pending.put(match.name(), begin(match, isFull));
-                if (!isFull && matches.size() > 1) {
-                    progress.report("sampling", rows.size() + (long) pending.size(), matches.size());
+            var pending = Concurrently.map(window,
+                    isFull ? Concurrently.READS / ParallelScroll.READERS_PER_SIDE : Concurrently.READS,
+                    match -> begin(match, isFull, matches.size() == 1));
+            for (int i = 0; i < window.size(); i++) {
+                try {
+                    rows.add(new Row(window.get(i).name(), pending.get(i).finish(), null));
+                } catch (ClusterException failed) {
+                    rows.add(new Row(window.get(i).name(), null, failed.getMessage()));
                 }
             }
-            for (var each : pending.entrySet()) {
-                try {
-                    rows.add(new Row(each.getKey(), each.getValue().finish(), null));
-                } catch (ClusterException failed) {
-                    rows.add(new Row(each.getKey(), null, failed.getMessage()));
-                }
+            if (matches.size() > 1) {
+                progress.report(isFull ? "comparing the indices" : "sampling", rows.size(), matches.size());
             }
         }
         return rows;
     }
 
-    private DirectComparison.Pending begin(IndexMatch match, boolean isFull) {
+    /** Runs beside the same step of other indices. The second steps run one after the other. */
+    private DirectComparison.Pending begin(IndexMatch match, boolean isFull, boolean isAlone)
+            throws InterruptedException {
         var primary = match.primary();
         var standby = match.standby();
         if (primary == null || standby == null) {
@@ -79,7 +82,12 @@ public record DirectComparisons(Names names, Function<String, Duration> maxLag, 
             if (isKept == null ? pair.hasExternalVersions() : isKept) {
                 pair = pair.comparingVersions();
             }
-            var comparison = new DirectComparison(pair, names, maxLag.apply(match.asked()), progress);
+            var lag = maxLag.apply(match.asked());
+            if (isFull && !isAlone && pair.count().larger() <= SMALL_INDEX) {
+                var result = new DirectComparison(pair, names, lag, Progress.NONE).compareAll();
+                return () -> result;
+            }
+            var comparison = new DirectComparison(pair, names, lag, progress);
             return isFull ? comparison::compareAll : comparison.sample();
         } catch (ClusterException failed) {
             return () -> {

@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
  *
  * <p>
  * It reads both indices in on-disk order, which is several times faster than getting documents by id. Each document is
- * hashed to one of two million buckets. A document of the left index adds its fingerprint to its bucket, and a document
- * of the right index subtracts it. If a bucket is not 0 at the end, a second listing finds its ids, and only those
- * documents are compared one by one.
+ * hashed to one of up to two million buckets. A document of the left index adds its fingerprint to its bucket, and a
+ * document of the right index subtracts it. If a bucket is not 0 at the end, a second listing finds its ids, and only
+ * those documents are compared one by one.
  */
 public final class FullPass {
 
@@ -27,8 +27,9 @@ public final class FullPass {
      */
     public static final int CHUNK = 10_000;
 
-    /** The number of hash buckets. Their sums take 16 MiB. */
-    private static final int BUCKETS = 1 << 21;
+    /** The most hash buckets. Their sums take 16 MiB. */
+    private static final int MAX_BUCKETS = 1 << 21;
+    private static final int BUCKETS_PER_DOCUMENT = 16;
 
     @FunctionalInterface
     public interface Sink {
@@ -38,8 +39,8 @@ public final class FullPass {
     private final IndexPair pair;
     private final Recheck recheck;
     private final Progress progress;
-    private final long[] sums = new long[BUCKETS];
-    private final BitSet unequal = new BitSet(BUCKETS);
+    private long[] sums = new long[0];
+    private final BitSet unequal = new BitSet();
     private final Map<DocumentId, Difference> suspects = new HashMap<>();
     private long listed;
 
@@ -55,8 +56,9 @@ public final class FullPass {
     public IndexPair.Sizes run(Sink sink) throws ClusterException, InterruptedException {
         recheck.begin();
         var sizes = pair.count();
+        sums = new long[Math.clamp(BUCKETS_PER_DOCUMENT * sizes.larger(), CHUNK, MAX_BUCKETS)];
         list("comparing", sizes, true, this::sumUp);
-        IntStream.range(0, BUCKETS).filter(bucket -> sums[bucket] != 0).forEach(unequal::set);
+        IntStream.range(0, sums.length).filter(bucket -> sums[bucket] != 0).forEach(unequal::set);
         if (!unequal.isEmpty()) {
             recheck.begin();
             list("finding the documents that may differ", sizes, false, page -> inspect(page, sink));
@@ -89,8 +91,8 @@ public final class FullPass {
         }
     }
 
-    private static int bucketOf(long hash) {
-        return Math.floorMod(hash, BUCKETS);
+    private int bucketOf(long hash) {
+        return Math.floorMod(hash, sums.length);
     }
 
     /**

@@ -27,7 +27,7 @@ final class ParallelScroll {
      * How many shards of each index are scrolled at a time. Each of these scrolls holds one search context in the
      * cluster.
      */
-    private static final int READERS_PER_SIDE = 2;
+    static final int READERS_PER_SIDE = 2;
     private static final long POLL_MILLIS = 50;
 
     /**

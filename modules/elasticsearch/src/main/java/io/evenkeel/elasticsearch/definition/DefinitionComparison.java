@@ -1,5 +1,7 @@
 package io.evenkeel.elasticsearch.definition;
 
+import io.evenkeel.elasticsearch.Concurrently;
+import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -109,17 +111,39 @@ public final class DefinitionComparison {
             }
             IndexMatch.of(name, inPrimary, inStandby).forEach(match -> matches.putIfAbsent(match.name(), match));
         }
-        for (var match : matches.values()) {
-            compareIndex(match, matches.values());
-        }
+        compareIndices(matches.values());
         found.removeIf(difference -> ownOfPrimary.ignores(difference) || ownOfStandby.ignores(difference));
         compareMetadata(names, matches.values());
         found.sort(Comparator.comparing(difference -> !difference.breaksSearches()));
         return new Result(List.copyOf(matches.values()), unmatched, found, notCompared);
     }
 
-    private void compareIndex(IndexMatch match, Collection<IndexMatch> all) throws ClusterException {
-        var differences = new Differences(match.asked(), found);
+    /** Reads several indices at a time, and keeps the differences in the order of the indices. */
+    private void compareIndices(Collection<IndexMatch> all) throws ClusterException {
+        var inPrimary = listNames(all, IndexMatch::primary);
+        var inStandby = listNames(all, IndexMatch::standby);
+        Concurrently
+                .map(all, Concurrently.READS,
+                        match -> compareIndex(match, match.primary() == null ? inPrimary : inStandby))
+                .forEach(found::addAll);
+        for (var match : all) {
+            if (match.rollsOver() && match.sides().count() == 2) {
+                notCompared.add("the mappings and settings of the older indices of " + match.name());
+            }
+        }
+    }
+
+    private static Set<String> listNames(Collection<IndexMatch> all, Function<IndexMatch, @Nullable IndexGroup> side) {
+        return all.stream()
+                .flatMap(match -> Stream.ofNullable(side.apply(match)))
+                .flatMap(IndexGroup::names)
+                .collect(Collectors.toSet());
+    }
+
+    /** @param opposite the indices and aliases of the cluster that lacks this index, if one does */
+    private List<DefinitionDifference> compareIndex(IndexMatch match, Set<String> opposite) throws ClusterException {
+        var own = new ArrayList<DefinitionDifference>();
+        var differences = new Differences(match.asked(), own);
         String prefix = match.name() + AFTER_INDEX;
         var one = match.primary();
         var other = match.standby();
@@ -128,11 +152,8 @@ public final class DefinitionComparison {
                     other == null ? describeAbsent(standby, match.name()) : PRESENT, false);
             // A missing alias is harmless if the cluster that lacks this index has that alias on another index, because
             // searches on it still work.
-            var opposite =
-                    all.stream().flatMap(each -> Stream.ofNullable(one == null ? each.primary() : each.standby()));
-            compareAliases(differences, prefix, one, other,
-                    opposite.flatMap(IndexGroup::names).collect(Collectors.toSet())::contains);
-            return;
+            compareAliases(differences, prefix, one, other, opposite::contains);
+            return own;
         }
         // Ignore aliases that are index names. After a shrink, the old name of an index becomes its alias, and each
         // cluster shrinks at its own time.
@@ -144,13 +165,11 @@ public final class DefinitionComparison {
         differences.compare(prefix + "settings", Canonical.settings(settings.getFirst()),
                 Canonical.settings(settings.getLast()));
         var mapping = Canonical.mapping(one.readMapping());
-        if (match.rollsOver()) {
-            notCompared.add("the mappings and settings of the older indices of " + match.name());
-        }
         // After a rollover, dynamic fields reappear one by one as documents arrive, so ignore a field that only one
         // cluster has.
         differences.compareMapping(prefix + "mappings", mapping, Canonical.mapping(other.readMapping()),
                 match.rollsOver() && IndexGroup.isDynamic(mapping));
+        return own;
     }
 
     /**

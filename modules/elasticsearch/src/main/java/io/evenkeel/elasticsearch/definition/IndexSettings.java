@@ -65,37 +65,47 @@ public final class IndexSettings {
             max_slices_per_scroll""");
 
     /**
-     * The settings that are neither copied nor compared. They are listed in this order: placement, blocks, identity,
-     * lifecycle and logs, storage, tuning, and other replication. An entry here overrides a wider one in
-     * {@link #COPIED}.
+     * The local settings that describe how a cluster runs an index. They are listed in this order: placement, blocks,
+     * lifecycle, storage, tuning and logs, and other replication.
      */
-    private static final Set<String> LOCAL = names("""
+    private static final Set<String> OPERATIONAL = names("""
             allocation auto_expand_replicas auto_expand_search_replicas data_path number_of_replicas
             number_of_search_replicas priority routing shard_limit tiering ultrawarm unassigned write
 
-            append_only blocks frozen verified_before_close verified_read_only
+            blocks frozen verified_before_close verified_read_only
 
-            context creation_date creation_date_string format history number_of_routing_shards provided_name resize
-            shrink transport_version uuid version
+            lifecycle opendistro.index_state_management plugins.index_state_management
 
-            dimensions dimensions_tsid_strategy_enabled downsample failure_store lifecycle logsdb look_ahead_time
-            look_back_time opendistro.index_state_management plugins.index_state_management rollup routing_path
-            time_series
+            store translog
+
+            aggregation auto_force_merge check_pending_flush fielddata flush_after_merge indexing.slowlog
+            knn.remote_index_build load_fixed_bitset_filters_eagerly merge merge_on_flush periodic_flush_interval
+            queries.cache requests.cache search.concurrent search.concurrent_segment_search search.idle search.slowlog
+            search.throttled shard unreferenced_file_cleanup warmer
+
+            plugins.replication xpack.ccr""");
+
+    /**
+     * The other local settings, which describe the identity of an index or the format of its files. In both sets, an
+     * entry overrides a wider one in {@link #COPIED}.
+     */
+    private static final Set<String> STRUCTURAL = names("""
+            append_only context creation_date creation_date_string format history number_of_routing_shards provided_name
+            resize shrink transport_version uuid version
+
+            dimensions dimensions_tsid_strategy_enabled downsample failure_store logsdb look_ahead_time look_back_time
+            rollup routing_path time_series
 
             composite_store compound_format context_aware derived_source disable_sequence_numbers knn.derived_source
             mapping.pattern_text.disable_templating recovery remote_store searchable_snapshot seq_no soft_deletes
-            source_only store synthetic_id.bloom_filter translog use_compound_file use_legacy_postings_format
+            source_only synthetic_id.bloom_filter use_compound_file use_legacy_postings_format
             use_time_series_doc_values_format use_time_series_doc_values_format_large_binary_block_size
             use_time_series_doc_values_format_large_block_size
 
-            aggregation auto_force_merge bloom_filter_for_id_field check_pending_flush fast_refresh fielddata
-            flush_after_merge force_memory_term_dictionary indexing.slowlog knn.memory_optimized_search
-            knn.remote_index_build load_fixed_bitset_filters_eagerly mapper merge merge_on_flush
-            optimize_auto_generated_id optimize_doc_id_lookup periodic_flush_interval queries.cache requests.cache
-            search.concurrent search.concurrent_segment_search search.idle search.slowlog search.star_tree_index
-            search.throttled shard unreferenced_file_cleanup warmer
+            bloom_filter_for_id_field fast_refresh force_memory_term_dictionary knn.memory_optimized_search mapper
+            optimize_auto_generated_id optimize_doc_id_lookup search.star_tree_index
 
-            ingestion_source plugins.replication replication segment_replication xpack""");
+            ingestion_source replication segment_replication xpack""");
 
     /**
      * The known settings that may have per-cluster values. A difference in any other setting could make a copy inexact.
@@ -113,10 +123,18 @@ public final class IndexSettings {
         if (DEFAULTS.containsKey(setting) || isIn(SECTIONS, setting) || FLAGS.contains(setting)) {
             return Kind.COMPARED;
         }
-        if (isIn(LOCAL, setting)) {
+        if (isIn(OPERATIONAL, setting) || isIn(STRUCTURAL, setting)) {
             return Kind.LOCAL;
         }
         return isIn(COPIED, setting) ? Kind.COPIED : Kind.UNKNOWN;
+    }
+
+    /**
+     * Returns the patterns of the local settings that a restored copy must not inherit from its snapshot. The engines
+     * skip a setting that a pattern matches but that cannot be removed, such as the number of replicas.
+     */
+    public static List<String> listLeftBehind() {
+        return OPERATIONAL.stream().sorted().map(name -> name + "*").toList();
     }
 
     public static boolean isCopied(String setting) {

@@ -26,8 +26,11 @@ import org.jspecify.annotations.Nullable;
  * @param entries if two entries set the same name for an index, the later one applies
  * @param ignoredDefinitions the pipelines, stored scripts, synonym sets, aliases, fields, users and roles that may
  *     differ, such as {@code pipelines.old-*} or {@code shop-*:aliases.reports}
+ * @param snapshotRepository the repository into which this cluster writes the snapshots that seed its copies; null if
+ *     it has none
  */
-public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefinitions) {
+public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefinitions,
+        @Nullable String snapshotRepository) {
 
     public static final PerClusterSettings NONE = new PerClusterSettings(List.of());
 
@@ -36,6 +39,23 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
 
     public PerClusterSettings(List<Entry> entries) {
         this(entries, List.of());
+    }
+
+    public PerClusterSettings(List<Entry> entries, List<String> ignoredDefinitions) {
+        this(entries, ignoredDefinitions, null);
+    }
+
+    /**
+     * Returns these settings with a snapshot repository.
+     *
+     * @throws IllegalArgumentException with a message for the user, if the text cannot name exactly one repository
+     */
+    public PerClusterSettings withSnapshotRepository(String name) {
+        if (!name.matches("(?![-_]|\\.+$)[^/\\\\*?\"<>|#,\\s]{1,255}")) {
+            throw new IllegalArgumentException(
+                    "must be the name of one registered repository, such as evenkeel-primary; was '" + name + "'");
+        }
+        return new PerClusterSettings(entries, ignoredDefinitions, name);
     }
 
     /**

@@ -177,6 +177,11 @@ public final class BatchSizer {
         return kept;
     }
 
+    /** Returns whether the size of each document in the last batch was measured. */
+    public boolean isLastMeasured() {
+        return isLastMeasured;
+    }
+
     /** Adjusts the next batch to the byte sizes of the documents in the batch that was read. */
     public void record(List<Integer> bytes) {
         few = FEW;

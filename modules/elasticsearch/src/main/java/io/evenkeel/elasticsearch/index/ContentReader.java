@@ -71,9 +71,10 @@ public final class ContentReader {
             }
         };
         while (true) {
-            var asked = first(ids, sizer.next(remaining, ids.size(), storage.maxHits()).size());
+            var batch = sizer.next(remaining, ids.size(), storage.maxHits());
+            var asked = first(ids, batch.size());
             try {
-                var documents = request.send(asked);
+                var documents = index.cluster().largeRequests().send(batch.bytes(), () -> request.send(asked));
                 sizer.record(sizes(documents));
                 return new Part(asked, documents, false);
             } catch (UnreadableResponseException _) {

@@ -1,5 +1,7 @@
 package io.evenkeel.lab.command;
 
+import io.evenkeel.lab.bench.kafka.FollowingBench;
+import io.evenkeel.lab.bench.kafka.GrowthBench;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
@@ -31,7 +33,7 @@ import picocli.CommandLine.Spec;
 public final class BenchCommand implements Callable<Integer> {
 
     private static final List<Bench> BENCHES = List.of(new DetectionBench(), new TopologyBench(), new TakeoverBench(),
-            new WritesBench(), new CompareBench(), new ReplicationBench(),
+            new WritesBench(), new CompareBench(), new ReplicationBench(), new GrowthBench(), new FollowingBench(),
             new IdleBench("idle", 1, Duration.ofMinutes(10)), new IdleBench("services", 20, Duration.ofMinutes(2)));
 
     @Spec

@@ -63,11 +63,12 @@ public final class ClusterStateReader {
         }
     }
 
-    private record Cached(Set<String> names, Catalog catalog) {}
+    private record Known(Set<String> names, Catalog catalog) {}
 
     private final ClusterClient client;
     private final AtomicReference<@Nullable Newest> newest = new AtomicReference<>();
-    private volatile @Nullable Cached cached;
+    private final SharedReads<Catalog> rereads = new SharedReads<>();
+    private volatile @Nullable Known cached;
 
     ClusterStateReader(ClusterClient client) {
         this.client = client;
@@ -82,7 +83,7 @@ public final class ClusterStateReader {
         var catalog = last != null && last.names().equals(names) && isCurrent(last.catalog())
                 ? last.catalog()
                 : fetchCatalog(names);
-        cached = new Cached(names, catalog);
+        cached = new Known(names, catalog);
         return catalog;
     }
 
@@ -100,7 +101,7 @@ public final class ClusterStateReader {
      * @throws ClusterException also if the index has been deleted, replaced or closed
      */
     public IndexMetadata reread(IndexMetadata index) throws ClusterException {
-        var found = readCatalog(index.name()).find(index.name(), index.uuid());
+        var found = rereads.read(index.name(), () -> readCatalog(index.name())).find(index.name(), index.uuid());
         if (found == null || !found.isOpen()) {
             throw FailureCode.TRANSIENT.exception("it has just been deleted or closed in " + client.name());
         }

@@ -1,5 +1,8 @@
 package io.evenkeel.replication.cluster;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import io.evenkeel.elasticsearch.ClusterCall;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.ClusterException;
@@ -10,7 +13,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 
 /**
  * Limits how much work one replication runs concurrently, which bounds its memory and the load on both clusters. Each
@@ -20,6 +22,9 @@ import java.util.function.BooleanSupplier;
 public final class ConcurrencyLimits {
 
     private static final int MAX_PAUSED_BYTES = 48 << 20;
+    /** The small pages take at most 4 MiB for each slot of a lane. */
+    private static final int SMALL_PAGE_BYTES = 128 << 10;
+    private static final int SMALL_PAGES_PER_SLOT = 32;
 
     /** A unit of work that sends requests to a cluster. */
     @FunctionalInterface
@@ -36,9 +41,21 @@ public final class ConcurrencyLimits {
         FOLLOW(Duration.ofSeconds(1)),
         /** The initial sync or the rewind of a shard. */
         SYNC(Duration.ofSeconds(5)),
-        /** The delete search of a shard. */
+        /** A few new writes of a shard, in a slot of {@link #SYNC} while no sync needs one. */
+        SPARE(Duration.ofSeconds(1)),
+
+        /** The creation of a copy. */
+        CREATE(Duration.ZERO),
+
+        /** The seed of an index, from its snapshot to its hand-over. */
+        SEED(Duration.ZERO),
+
+        /**
+         * The delete search of a small shard, or of one whose previous search was fast. It mostly waits for round
+         * trips.
+         */
         SEARCH(Duration.ZERO),
-        /** The delete search of a shard whose previous search was slow. */
+        /** Any other delete search. */
         LONG_SEARCH(Duration.ZERO);
 
         /** How long a shard may keep its slot while other shards are waiting. */
@@ -49,68 +66,126 @@ public final class ConcurrencyLimits {
         }
     }
 
+    /** Work that may give up its slot before it ends. */
+    @FunctionalInterface
+    public interface SlotWork {
+        void run(Slot slot) throws ClusterException, InterruptedException;
+    }
+
     private final Map<Lane, Semaphore> permits = new EnumMap<>(Lane.class);
     private final Semaphore pausedBytes = new Semaphore(MAX_PAUSED_BYTES);
+    private final Semaphore smallPages;
+    /** How much work of the lane {@link Lane#SYNC} is running or waiting. */
+    private final AtomicInteger syncs = new AtomicInteger();
     private volatile boolean isStopping;
 
-    /** @param parallel the number of slots in each lane that copies. Each lane for delete searches has half as many */
+    /** @param parallel the number of slots in each lane, except for those of the delete searches */
     public ConcurrencyLimits(int parallel) {
         for (var lane : Lane.values()) {
-            permits.put(lane, new Semaphore(switch (lane) {
-                case FOLLOW, SYNC -> parallel;
-                case SEARCH, LONG_SEARCH -> Math.ceilDiv(parallel, 2);
-            }, true));
+            permits.put(lane, switch (lane) {
+                case FOLLOW, SYNC, CREATE, SEED -> new Semaphore(parallel, true);
+                case SPARE -> permits(Lane.SYNC);
+                case SEARCH -> new Semaphore(2 * parallel, true);
+                case LONG_SEARCH -> new Semaphore(Math.ceilDiv(parallel, 2), true);
+            });
         }
+        smallPages = new Semaphore(SMALL_PAGES_PER_SLOT * parallel);
     }
 
     /** Waits for a slot in the lane, and runs the work on the calling thread. */
     public void run(Lane lane, Work work) throws ClusterException, InterruptedException {
-        permits(lane).acquire();
-        runInSlot(lane, work);
+        runInSlot(lane, _ -> work.run());
+    }
+
+    /** Like {@link #run}, for work that has a result. */
+    public <T> T call(Lane lane, ClusterCall<T> work) throws ClusterException, InterruptedException {
+        var result = new AtomicReference<T>();
+        run(lane, () -> result.set(work.send()));
+        return requireNonNull(result.get());
+    }
+
+    /** Like {@link #run}, for work that needs its slot. */
+    public void runInSlot(Lane lane, SlotWork work) throws ClusterException, InterruptedException {
+        int asSync = lane == Lane.SYNC ? 1 : 0;
+        syncs.addAndGet(asSync);
+        try {
+            permits(lane).acquire();
+            new Slot(lane).run(work);
+        } finally {
+            syncs.addAndGet(-asSync);
+        }
     }
 
     /** Runs the work only if the lane has a free slot, so that it delays no waiting work. */
     public void runIfFree(Lane lane, Work work) throws ClusterException, InterruptedException {
         if (permits(lane).tryAcquire(0, TimeUnit.SECONDS)) {
-            runInSlot(lane, work);
+            new Slot(lane).run(_ -> work.run());
         }
     }
 
-    private void runInSlot(Lane lane, Work work) throws ClusterException, InterruptedException {
-        try {
-            requireRunning();
-            work.run();
-        } finally {
+    /** Returns the lane in which a shard with few new writes waits least. */
+    public Lane chooseForFewWrites() {
+        var regular = permits(Lane.FOLLOW);
+        boolean isSpareShorter =
+                regular.availablePermits() == 0 && permits(Lane.SPARE).getQueueLength() <= regular.getQueueLength();
+        return isSpareShorter && syncs.get() == 0 ? Lane.SPARE : Lane.FOLLOW;
+    }
+
+    /** The slot of some running work. One thread at a time may use it. */
+    public final class Slot {
+
+        private final Lane lane;
+        private final Deadline turnEnds;
+        private volatile boolean isTraded;
+
+        private Slot(Lane lane) {
+            this.lane = lane;
+            turnEnds = Deadline.after(lane.turn);
+        }
+
+        private void run(SlotWork work) throws ClusterException, InterruptedException {
+            try {
+                requireRunning();
+                work.run(this);
+            } finally {
+                (isTraded ? smallPages : permits(lane)).release();
+            }
+        }
+
+        /** Returns whether the work should end, and wait for another slot if it has more to do. */
+        public boolean isTurnOver() {
+            return isTraded || isStopping || (turnEnds.hasPassed() && permits(lane).hasQueuedThreads());
+        }
+
+        /**
+         * Passes the slot on if all that remains is one small page. Such a page mostly waits for round trips, and needs
+         * little memory in the clusters and in this process.
+         */
+        public void tradeIfSmall(long bytes) {
+            if (!isTraded && bytes <= SMALL_PAGE_BYTES && smallPages.tryAcquire()) {
+                isTraded = true;
+                permits(lane).release();
+            }
+        }
+
+        /**
+         * Sleeps, and lends the slot to another shard in the meantime, unless the sleeping shards would then hold too
+         * many documents in memory.
+         *
+         * @param bytes the size of the documents that this shard holds in memory
+         */
+        public void pause(Duration length, int bytes) throws InterruptedException {
+            if (isTraded || !pausedBytes.tryAcquire(bytes)) {
+                Thread.sleep(length);
+                return;
+            }
             permits(lane).release();
-        }
-    }
-
-    /**
-     * Starts a time slice. Call this inside {@link #run}. The returned supplier becomes true when the work should yield
-     * its slot.
-     */
-    public BooleanSupplier startTurn(Lane lane) {
-        var end = Deadline.after(lane.turn);
-        return () -> isStopping || (end.hasPassed() && permits(lane).hasQueuedThreads());
-    }
-
-    /**
-     * Sleeps inside {@link #run}, and releases the slot to another shard in the meantime. The slot is not released if
-     * the sleeping shards would then hold too many documents in memory.
-     *
-     * @param bytes the size of the documents that this shard holds in memory
-     */
-    public void pause(Lane lane, Duration length, int bytes) throws InterruptedException {
-        if (!pausedBytes.tryAcquire(bytes)) {
-            Thread.sleep(length);
-            return;
-        }
-        permits(lane).release();
-        try {
-            Thread.sleep(length);
-        } finally {
-            permits(lane).acquireUninterruptibly();
-            pausedBytes.release(bytes);
+            try {
+                Thread.sleep(length);
+            } finally {
+                permits(lane).acquireUninterruptibly();
+                pausedBytes.release(bytes);
+            }
         }
     }
 

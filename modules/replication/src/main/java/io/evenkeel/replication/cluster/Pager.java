@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import java.util.function.LongConsumer;
 import static java.util.Objects.requireNonNullElse;
 
 import io.evenkeel.elasticsearch.ClusterException;
@@ -70,9 +71,12 @@ public final class Pager {
      * page can be {@linkplain Page#isLast the last}.
      *
      * @param source the value of {@code _source} in the search request
+     * @param beforeLast receives the bytes of the remaining documents before they are read, if they were measured and
+     *     fit into this page
      */
-    public Page next(Searchable shard, SeqNoRange expected, int maxHits, Object source) throws ClusterException {
-        return next(shard, DocumentReader.ALL, expected, Long.MAX_VALUE, maxHits, source);
+    public Page next(Searchable shard, SeqNoRange expected, int maxHits, Object source, LongConsumer beforeLast)
+            throws ClusterException {
+        return next(shard, DocumentReader.ALL, expected, Long.MAX_VALUE, new Request(maxHits, source, beforeLast));
     }
 
     /**
@@ -83,7 +87,8 @@ public final class Pager {
     public void visit(Searchable shard, Map<String, ?> filter, SeqNoRange range, int maxHits, Object source,
             ShardListing.Visitor visitor) throws ClusterException, InterruptedException {
         for (long after = range.after(); after < range.upTo();) {
-            var page = next(shard, filter, new SeqNoRange(after, range.upTo()), range.upTo(), maxHits, source);
+            var page = next(shard, filter, new SeqNoRange(after, range.upTo()), range.upTo(),
+                    new Request(maxHits, source, _ -> {}));
             if (!page.hits().isEmpty()) {
                 visitor.visit(page.hits());
             }
@@ -91,13 +96,13 @@ public final class Pager {
         }
     }
 
-    private Page next(Searchable shard, Map<String, ?> filter, SeqNoRange expected, long bound, int maxHits,
-            Object source) throws ClusterException {
+    private Page next(Searchable shard, Map<String, ?> filter, SeqNoRange expected, long bound, Request request)
+            throws ClusterException {
         long after = expected.after();
         var part = new SeqNoRange(after, expected.upTo() - window > after ? after + window : bound);
         // Past the expected range, any number of documents may follow.
         long documents = expected.width() > 0 ? expected.width() : Long.MAX_VALUE;
-        var page = read(shard, filter, part, new Reading(documents, maxHits, source));
+        var page = read(shard, filter, part, new Reading(documents, request));
         if (page.end() < part.upTo()) {
             window = Math.max(IDS_PER_PAGE, 2 * (page.end() - after));
         } else if (part.upTo() < bound) {
@@ -111,7 +116,10 @@ public final class Pager {
      *
      * @param expected about how many documents remain at most
      */
-    private record Reading(long expected, int maxHits, Object source) {}
+    private record Reading(long expected, Request request) {}
+
+    /** What the caller of {@link #next} asks for. */
+    private record Request(int maxHits, Object source, LongConsumer beforeLast) {}
 
     /**
      * Reads one page. After an index has been shrunk with the shrink API, several documents of a shard can share a
@@ -153,10 +161,10 @@ public final class Pager {
 
     private Found find(Searchable shard, Map<String, ?> query, Reading reading) throws ClusterException {
         if (content != null) {
-            return findFitting(content, new RemainingHits(content.cluster().client(), shard, query, reading.source()),
-                    reading);
+            return findFitting(content,
+                    new RemainingHits(content.cluster().client(), shard, query, reading.request().source()), reading);
         }
-        int size = Math.min(IDS_PER_PAGE, reading.maxHits());
+        int size = Math.min(IDS_PER_PAGE, reading.request().maxHits());
         var hits = shard.find(query, size, Map.of("sort", Searchable.bySeqNo("asc")), size == 1);
         return new Found(hits, hits.size() == size, Long.MAX_VALUE);
     }
@@ -168,15 +176,19 @@ public final class Pager {
     private static Found findFitting(Content content, RemainingHits remaining, Reading reading)
             throws ClusterException {
         while (true) {
-            var batch = content.sizer().next(remaining, reading.expected(), reading.maxHits());
+            var batch = content.sizer().next(remaining, reading.expected(), reading.request().maxHits());
             if (batch.size() == 0) {
                 return new Found(List.of(), false, Long.MAX_VALUE);
+            }
+            if (batch.last() == null && content.sizer().isLastMeasured()) {
+                reading.request().beforeLast().accept(batch.bytes());
             }
             // Without this bound, documents of unknown size would replace those that are deleted in the meantime.
             long upTo = requireNonNullElse(batch.last(), Long.MAX_VALUE);
             var chosen = remaining.and(Searchable.query(SeqNoRange.upTo(upTo)));
             try {
-                var hits = content.cluster().largeRequests().send(batch.bytes(), () -> chosen.read(batch.size()));
+                var hits =
+                        content.cluster().client().largeRequests().send(batch.bytes(), () -> chosen.read(batch.size()));
                 content.sizer().record(hits.stream().map(Hit::bytes).toList());
                 return new Found(hits, hits.size() == batch.size(), upTo);
             } catch (UnreadableResponseException _) {

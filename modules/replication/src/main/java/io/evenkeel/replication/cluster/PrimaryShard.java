@@ -124,10 +124,19 @@ public record PrimaryShard(ReplicatedCluster cluster, IndexMetadata index, int n
      */
     public boolean hasReused(long seqNo, long knownTerm) throws ClusterException {
         refresh();
-        return term() < knownTerm
-                || find(Searchable.query(SeqNoRange.upTo(seqNo)), 1, Map.of("sort", Searchable.bySeqNo("desc")), false)
-                        .stream()
-                        .anyMatch(hit -> hit.primaryTerm() > knownTerm);
+        return term() < knownTerm || hasNewerWrite(seqNo, knownTerm);
+    }
+
+    /** Returns whether the newest searchable document up to this sequence number was written after this term. */
+    public boolean hasNewerWrite(long seqNo, long knownTerm) throws ClusterException {
+        return find(Searchable.query(SeqNoRange.upTo(seqNo)), 1, Map.of("sort", Searchable.bySeqNo("desc")), false)
+                .stream()
+                .anyMatch(hit -> hit.primaryTerm() > knownTerm);
+    }
+
+    /** Counts the searchable documents, without nested ones. */
+    public long count() throws ClusterException {
+        return search(Map.of("size", 0, "track_total_hits", true), false).at("/hits/total/value").asLong();
     }
 
     /** Makes all writes of this primary searchable, even if another shard of its index is lost. */

@@ -26,7 +26,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -63,27 +62,26 @@ public final class ReplicatedCluster {
     private final Bulks bulks;
     private final PerClusterSettings ownSettings;
     private final Counters counters = new Counters();
-    private final LargeRequests largeRequests = new LargeRequests();
+    private final SharedReads<Map<Integer, ShardStats>> activeShards = new SharedReads<>();
     private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
-    private volatile @Nullable KnownSecurity security;
-
-    private record KnownSecurity(SecuritySystem system, Deadline validUntil) {}
+    private final Cached<SecuritySystem> security = new Cached<>(Duration.ofMinutes(1));
+    private final Cached<IndexVersion> newIndexVersion = new Cached<>(Duration.ofSeconds(5));
+    private final Cached<JsonNode> refreshSettings = new Cached<>(Duration.ofSeconds(5));
 
     /**
      * How bulk requests are sent to a cluster.
      *
      * @param auth the credentials for bulk requests, which do not need the privilege to create an index
+     * @param compresses null for the default
      */
-    public record Bulks(RequestCredentials auth, boolean compresses) {
+    public record Bulks(RequestCredentials auth, @Nullable Boolean compresses) {
 
         /**
-         * Creates the settings for bulk requests: their credentials, and whether they are compressed.
-         *
-         * @param compresses null for the default, which is on except with SigV4, because older Amazon domains reject
-         *     gzip
+         * By default, only a long link is worth the CPU. With SigV4 it is off, because older Amazon domains reject
+         * gzip.
          */
-        public static Bulks of(RequestCredentials auth, @Nullable Boolean compresses) {
-            return new Bulks(auth, Objects.requireNonNullElse(compresses, !auth.signs()));
+        boolean compressesFor(ClusterClient cluster) {
+            return compresses == null ? !auth.signs() && !cluster.isNear() : compresses;
         }
     }
 
@@ -92,7 +90,7 @@ public final class ReplicatedCluster {
     }
 
     public ReplicatedCluster(ClusterClient client, PerClusterSettings ownSettings) {
-        this(client, Bulks.of(client.auth(), null), ownSettings);
+        this(client, new Bulks(client.auth(), null), ownSettings);
     }
 
     public ReplicatedCluster(ClusterClient client, Bulks bulks, PerClusterSettings ownSettings) {
@@ -107,16 +105,12 @@ public final class ReplicatedCluster {
      * request would otherwise create it.
      */
     public ClusterResponse bulk(IndexMetadata index, byte[] body) throws ClusterException {
-        return largeRequests.send(body.length, () -> {
+        return client.largeRequests().send(body.length, () -> {
             String path = path(state.reread(index).name()) + BULK;
-            return bulks.compresses()
+            return bulks.compressesFor(client)
                     ? client.postOnceCompressed(path, body, bulks.auth())
                     : client.postOnce(path, body, bulks.auth());
         });
-    }
-
-    LargeRequests largeRequests() {
-        return largeRequests;
     }
 
     public ClusterClient client() {
@@ -129,12 +123,7 @@ public final class ReplicatedCluster {
 
     /** Returns what authenticates the users of this cluster. All indices share the result for a minute. */
     public SecuritySystem readSecurity() throws ClusterException {
-        var known = security;
-        if (known == null || known.validUntil().hasPassed()) {
-            known = new KnownSecurity(SecuritySystem.of(client), Deadline.after(Duration.ofMinutes(1)));
-            security = known;
-        }
-        return known.system();
+        return security.get(() -> SecuritySystem.of(client));
     }
 
     public PerClusterSettings ownSettings() {
@@ -181,7 +170,7 @@ public final class ReplicatedCluster {
 
     /** Returns the statistics of the active primary shards of one index, by shard number. */
     public Map<Integer, ShardStats> readActive(IndexMetadata index) throws ClusterException {
-        return readStats(List.of(index)).getOrDefault(index.uuid(), Map.of());
+        return activeShards.read(index.uuid(), () -> readStats(List.of(index)).getOrDefault(index.uuid(), Map.of()));
     }
 
     /**
@@ -306,10 +295,30 @@ public final class ReplicatedCluster {
         if (!version.isOpenSearch()) {
             return builtIn;
         }
-        var settings = readSettings("cluster.*.index.refresh_interval");
+        var settings = refreshSettings.get(() -> readSettings("cluster.*.index.refresh_interval"));
         return new RefreshDefaults(
                 findSetting(settings, "/cluster/default/index/refresh_interval").asText(builtIn.interval()),
                 findSetting(settings, "/cluster/minimum/index/refresh_interval").asText(builtIn.minimum()));
+    }
+
+    /** Returns the value of {@code indices.recovery.max_bytes_per_sec}, which also limits a restore. */
+    public String readRecoveryLimit() throws ClusterException {
+        return findSetting(readSettings("indices.recovery.max_bytes_per_sec"), "/indices/recovery/max_bytes_per_sec")
+                .asText();
+    }
+
+    /** Returns the number of replicas of a new index. Only OpenSearch has a setting for it. */
+    public int readDefaultReplicas() throws ClusterException {
+        return findSetting(readSettings("cluster.default_number_of_replicas"), "/cluster/default_number_of_replicas")
+                .asInt(1);
+    }
+
+    /** Returns the size of the primary shards of an index on disk. */
+    public long readBytes(IndexMetadata index) throws ClusterException {
+        return client.get(path(index.name()) + "/_stats/store?filter_path=error,_all.primaries.store.size_in_bytes")
+                .orThrow()
+                .at("/_all/primaries/store/size_in_bytes")
+                .asLong();
     }
 
     JsonNode readSettings(String pattern) throws ClusterException {
@@ -329,6 +338,10 @@ public final class ReplicatedCluster {
 
     /** Returns the version that a new index gets. During a rolling upgrade, that is the one of the oldest node. */
     public IndexVersion readNewIndexVersion() throws ClusterException {
+        return newIndexVersion.get(this::readOldestVersion);
+    }
+
+    private IndexVersion readOldestVersion() throws ClusterException {
         var oldest = client.get("/_nodes/_all/_none?timeout=5s&filter_path=error,nodes.*.version,nodes.*.index_version")
                 .orThrow()
                 .path("nodes")

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import io.evenkeel.replication.rules.Seeds;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -31,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the durable state of replication in the hidden index {@code evenkeel-replication} of the target: the
- * {@link Registry}, one {@link Position} per shard, the {@link Owners}, the {@link ReplicationReport}s, and each
- * {@link ViewMark}. Thread-safe.
+ * {@link Registry}, one {@link Position} per shard, the {@link Owners}, the {@link Seeds}, the
+ * {@link ReplicationReport}s, and each {@link ViewMark}. Thread-safe.
  *
  * <p>
  * Except for reports, every update is conditional on the sequence number and primary term of the stored document. This
@@ -44,6 +45,7 @@ public final class StateStore {
     private static final String NO_FIELDS = "{\"enabled\": false}";
 
     private static final String REGISTRY = "registry";
+    private static final String SEEDS = "seeds";
     private static final String OWNERS = "services";
     public static final String OWNERS_PATH = PATH + "/_doc/" + OWNERS;
 
@@ -57,6 +59,7 @@ public final class StateStore {
     public record Stored<T>(T value, Write.Unchanged version) {}
 
     private final ClusterClient cluster;
+    private final GroupCommit group = new GroupCommit();
     private volatile @Nullable Stored<Registry> registry;
 
     public StateStore(ClusterClient cluster) {
@@ -77,6 +80,11 @@ public final class StateStore {
         var stored = update(REGISTRY, Registry.class, Registry.EMPTY, registry, change);
         registry = stored;
         return stored == null ? Registry.EMPTY : stored.value();
+    }
+
+    /** Like {@link #update(UnaryOperator)}, but waits for a moment, to share one write with other threads. */
+    public Registry updateInGroup(UnaryOperator<Registry> change) throws ClusterException, InterruptedException {
+        return group.update(this, change);
     }
 
     /** Returns null if the document did not exist, and the change left it {@code empty}. */
@@ -129,6 +137,17 @@ public final class StateStore {
     public void addOwner(ServiceId service, Selection selection) throws ClusterException {
         update(OWNERS, Owners.class, Owners.NONE, null,
                 owners -> owners.with(service.value(), selection.expressions()));
+    }
+
+    public Seeds readSeeds() throws ClusterException {
+        var found = read(SEEDS, Seeds.class, null);
+        return found == null ? Seeds.NONE : found.value();
+    }
+
+    /** Changes the seeds atomically, as {@link #update(UnaryOperator)} changes the registry, and returns the result. */
+    public Seeds updateSeeds(UnaryOperator<Seeds> change) throws ClusterException {
+        var stored = update(SEEDS, Seeds.class, Seeds.NONE, null, change);
+        return stored == null ? Seeds.NONE : stored.value();
     }
 
     static void createIndex(ClusterClient cluster, String name, String mapping) throws ClusterException {

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import io.evenkeel.replication.rules.Seeds;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -33,9 +34,9 @@ import org.jspecify.annotations.Nullable;
 public final class StoredJson {
 
     /** The types of the documents, by their names in the compatibility baseline. No other type can be stored. */
-    public static final Map<String, Class<?>> TYPES =
-            Map.of("position", Position.class, "registry", Registry.class, "report", ReplicationReport.class, "owners",
-                    Owners.class, "unreplicated", UnreplicatedWrite.class, "partial", ViewMark.class);
+    public static final Map<String, Class<?>> TYPES = Map.of("position", Position.class, "registry", Registry.class,
+            "report", ReplicationReport.class, "owners", Owners.class, "unreplicated", UnreplicatedWrite.class,
+            "partial", ViewMark.class, "seeds", Seeds.class);
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())

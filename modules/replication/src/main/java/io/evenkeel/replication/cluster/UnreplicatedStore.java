@@ -98,7 +98,8 @@ public record UnreplicatedStore(ReplicatedCluster cluster) {
     private void send(List<Write> part, UnreplicatedWrite first) throws ClusterException {
         var request = new BulkRequest(part, Registry.UNREPLICATED, false);
         byte[] body = request.body();
-        var response = cluster.largeRequests()
+        var response = cluster.client()
+                .largeRequests()
                 .send(body.length, () -> cluster.client()
                         .send("POST", PATH + "/_bulk?pipeline=_none&refresh=true&timeout=10s", body));
         if (response.status() == 413 && part.size() == 1) {

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.definition;
 
+import java.util.HashSet;
+import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,7 +14,6 @@ import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.PendingAlias;
-import io.evenkeel.replication.rules.Registry;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,17 +24,16 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * Applies the decisions of {@link AliasRules} to the target. Each alias changes in one atomic request.
- *
- * @param events receives a message for each change to the target
+ * Applies the decisions of {@link AliasRules} to the target. Each alias changes atomically, and many share a request.
  */
-public record AliasCopy(Clusters clusters, Consumer<String> events) {
+public final class AliasCopy {
 
     /**
      * The time budget of one call of {@link #apply}. The remaining aliases wait for the next poll, because this runs on
      * the polling thread, and thousands of new aliases must not delay the copying of documents.
      */
     private static final Duration TIME_PER_CALL = Duration.ofSeconds(1);
+    private static final int ALIASES_PER_REQUEST = 1_000;
 
     /**
      * The outcome of one attempt to update the index aliases in the target.
@@ -42,22 +42,23 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
      */
     public record Result(boolean isDone, List<String> problems) {}
 
-    public Result apply(List<AliasRules.Decision> decisions, Registry registry) throws ClusterException {
-        var indices = new TreeSet<String>();
-        for (var decision : decisions) {
-            if (decision instanceof AliasRules.Point point) {
-                indices.addAll(point.indices());
-            }
-        }
-        var inSource = clusters.source().readAliases(indices);
-        var inTarget = clusters.target().readAliases(indices);
+    private final Clusters clusters;
+    private final Consumer<String> events;
+
+    /** @param events receives a message for each change to the target */
+    public AliasCopy(Clusters clusters, Consumer<String> events) {
+        this.clusters = clusters;
+        this.events = events;
+    }
+
+    /** The actions that update one alias. There are none if it is up to date. */
+    private record Change(AliasRules.Point point, List<JsonNode> actions) {}
+
+    /** Store {@link IndexRules#rememberAliases} before this call. */
+    public Result apply(List<AliasRules.Decision> decisions) throws ClusterException {
+        var points = new ArrayList<AliasRules.Point>();
         var problems = new ArrayList<String>();
-        boolean isDone = true;
-        var end = Deadline.after(TIME_PER_CALL);
         for (var decision : decisions) {
-            if (end.hasPassed()) {
-                return new Result(false, problems);
-            }
             switch (decision) {
                 case AliasRules.Unselected(String alias, String index) ->
                     problems.add("alias " + alias + " cannot follow the source to " + index
@@ -67,18 +68,13 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
                 case AliasRules.Conflict(String alias, String index) ->
                     problems.add("alias " + alias + " is not copied, because in the target that name refers to " + index
                             + ", which is not a copy. Remove it there");
-                case AliasRules.Point point -> {
-                    try {
-                        rememberSoleAlias(point, registry);
-                        isDone &= !point(point, inSource, inTarget);
-                    } catch (ClusterException failed) {
-                        isDone &= Failure.of(failed).effect() == Effect.WAIT;
-                        problems.add("alias " + point.alias() + " is not copied: " + failed.getMessage());
-                    }
-                }
+                case AliasRules.Point point -> points.add(point);
             }
         }
-        return new Result(isDone, problems);
+        var indices = new TreeSet<String>();
+        points.forEach(point -> indices.addAll(point.indices()));
+        var round = new Round(clusters.source().readAliases(indices), clusters.target().readAliases(indices), problems);
+        return new Result(round.apply(points), problems);
     }
 
     /**
@@ -92,66 +88,115 @@ public record AliasCopy(Clusters clusters, Consumer<String> events) {
         pending.indices()
                 .forEach((name, index) -> definitions.put(name,
                         JsonNodeFactory.instance.objectNode().set(pending.alias(), Json.tree(index.definition()))));
-        rememberSoleAlias(point, clusters.store().update(stored -> stored.withMovingAlias(point)));
-        var _ = point(point, definitions, clusters.target().readAliases(point.indices()));
+        clusters.store().update(stored -> stored.withMovingAlias(point));
+        var round = new Round(definitions, clusters.target().readAliases(point.indices()), new ArrayList<>());
+        send(round.prepare(point).stream().toList());
     }
 
-    private void rememberSoleAlias(AliasRules.Point point, Registry registry) throws ClusterException {
-        if (point.indices().size() != 1) {
-            return;
-        }
-        String index = point.indices().iterator().next();
-        var link = registry.links().get(index);
-        if (link == null || link.soleAliases().contains(point.alias())) {
-            return;
-        }
-        // Use the current registry entry, because the update for an earlier alias may have changed it.
-        clusters.store().update(current -> {
-            var now = current.links().getOrDefault(index, link);
-            if (!now.sourceUuid().equals(link.sourceUuid())) {
-                return current;
-            }
-            return current.replaceLink(index, now, now.withSoleAlias(point.alias()));
-        });
-    }
-
-    /** Updates one alias in the target. Returns false if it was already up to date. */
-    private boolean point(AliasRules.Point point, Map<String, JsonNode> inSource, Map<String, JsonNode> inTarget)
-            throws ClusterException {
-        var actions = JsonNodeFactory.instance.arrayNode();
-        point.removed()
-                .forEach(index -> actions.addObject()
-                        .putObject("remove")
-                        .put("index", index)
-                        .put("alias", point.alias()));
-        for (String index : point.indices()) {
-            if (!(inSource.getOrDefault(index, actions.nullNode()).path(point.alias()) instanceof ObjectNode wanted)) {
-                if (clusters.source()
-                        .state()
-                        .readCatalog(index)
-                        .aliases()
-                        .getOrDefault(point.alias(), Set.of())
-                        .contains(index)) {
-                    throw FailureCode.BLOCKED.exception(
-                            "the user of the source may not read it. Grant view_index_metadata on that name");
-                }
-                // The alias has moved again since the catalog was read.
-                return true;
-            }
-            var actual = inTarget.getOrDefault(index, actions.nullNode()).path(point.alias());
-            if (actual.isMissingNode()) {
-                clusters.target().refresh(index);
-            }
-            if (!wanted.equals(actual)) {
-                actions.addObject().set("add", wanted.deepCopy().put("index", index).put("alias", point.alias()));
-            }
-        }
+    private void send(List<Change> changes) throws ClusterException {
+        var actions = changes.stream().flatMap(change -> change.actions().stream()).toList();
         if (actions.isEmpty()) {
-            return false;
+            return;
         }
         clusters.target().client().post("/_aliases", Map.of("actions", actions)).orThrow();
-        events.accept("alias " + point.alias()
-                + (point.indices().isEmpty() ? ": removed" : ": now points to " + String.join(", ", point.indices())));
-        return true;
+        for (var change : changes) {
+            var point = change.point();
+            events.accept("alias " + point.alias()
+                    + (point.indices().isEmpty()
+                            ? ": removed"
+                            : ": now points to " + String.join(", ", point.indices())));
+        }
+    }
+
+    /** One attempt to update the aliases, from their definitions by index name. */
+    private final class Round {
+
+        private final Map<String, JsonNode> inSource;
+        private final Map<String, JsonNode> inTarget;
+        private final List<String> problems;
+        private final Set<String> refreshed = new HashSet<>();
+        private boolean isDone = true;
+
+        Round(Map<String, JsonNode> inSource, Map<String, JsonNode> inTarget, List<String> problems) {
+            this.inSource = inSource;
+            this.inTarget = inTarget;
+            this.problems = problems;
+        }
+
+        /** See {@link Result#isDone}. */
+        boolean apply(List<AliasRules.Point> points) {
+            var end = Deadline.after(TIME_PER_CALL);
+            var changes = new ArrayList<Change>();
+            for (var point : points) {
+                if (end.hasPassed() || changes.size() == ALIASES_PER_REQUEST) {
+                    isDone = false;
+                    break;
+                }
+                try {
+                    var change = prepare(point);
+                    isDone &= change.isPresent();
+                    change.filter(each -> !each.actions().isEmpty()).ifPresent(changes::add);
+                } catch (ClusterException failed) {
+                    noteFailure(point, failed);
+                }
+            }
+            sendInParts(changes);
+            return isDone;
+        }
+
+        /** A request fails as a whole, so a refused one is halved until the alias at fault is alone. */
+        private void sendInParts(List<Change> changes) {
+            try {
+                send(changes);
+                isDone &= changes.isEmpty();
+            } catch (ClusterException failed) {
+                if (changes.size() > 1 && failed.kind() == ClusterException.Kind.REFUSED) {
+                    sendInParts(changes.subList(0, changes.size() / 2));
+                    sendInParts(changes.subList(changes.size() / 2, changes.size()));
+                } else {
+                    changes.forEach(change -> noteFailure(change.point(), failed));
+                }
+            }
+        }
+
+        private void noteFailure(AliasRules.Point point, ClusterException failed) {
+            isDone &= Failure.of(failed).effect() == Effect.WAIT;
+            problems.add("alias " + point.alias() + " is not copied: " + failed.getMessage());
+        }
+
+        /** Returns empty if the alias has moved again since the catalog was read. */
+        Optional<Change> prepare(AliasRules.Point point) throws ClusterException {
+            var nodes = JsonNodeFactory.instance;
+            var actions = new ArrayList<JsonNode>();
+            for (String index : point.removed()) {
+                actions.add(nodes.objectNode()
+                        .set("remove", nodes.objectNode().put("index", index).put("alias", point.alias())));
+            }
+            for (String index : point.indices()) {
+                if (!(inSource.getOrDefault(index, nodes.nullNode())
+                        .path(point.alias()) instanceof ObjectNode wanted)) {
+                    requireVisible(point.alias(), index);
+                    return Optional.empty();
+                }
+                var actual = inTarget.getOrDefault(index, nodes.nullNode()).path(point.alias());
+                if (actual.isMissingNode() && !refreshed.contains(index)) {
+                    clusters.target().refresh(index);
+                    refreshed.add(index);
+                }
+                if (!wanted.equals(actual)) {
+                    actions.add(nodes.objectNode()
+                            .set("add", wanted.deepCopy().put("index", index).put("alias", point.alias())));
+                }
+            }
+            return Optional.of(new Change(point, actions));
+        }
+
+        private void requireVisible(String alias, String index) throws ClusterException {
+            var original = clusters.source().state().readCatalog(index).indices().get(index);
+            if (original != null && original.aliases().contains(alias)) {
+                throw FailureCode.BLOCKED
+                        .exception("the user of the source may not read it. Grant view_index_metadata on that name");
+            }
+        }
     }
 }

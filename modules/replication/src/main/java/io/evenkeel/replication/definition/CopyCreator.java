@@ -1,5 +1,7 @@
 package io.evenkeel.replication.definition;
 
+import java.util.Optional;
+import io.evenkeel.replication.cluster.ConcurrencyLimits.Lane;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
 import io.evenkeel.replication.cluster.Clusters;
@@ -13,7 +15,6 @@ import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Step;
-import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -99,38 +100,78 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
                 "the target has other data under this name. Unless it was restored, check the order of the two URLs");
     }
 
-    public void create(Step.Create step, IndexRules rules) throws ClusterException {
-        var definition = check(step, rules);
-        String name = step.source().name();
-        if (step.occupant() != null && !rules.registry().links().containsKey(name)) {
-            // The target has an empty index with this name, which an operator may have prepared. Check that the copy
-            // can be created before that index is removed.
-            simulate(definition);
-        }
+    /** Lets a snapshot seed a copy, instead of an empty index. */
+    @FunctionalInterface
+    public interface SeedOffer {
+
+        /** Returns whether a seed will create the copy. */
+        boolean offer(IndexMetadata source, Definition definition, FollowedIndex link) throws ClusterException;
+    }
+
+    /**
+     * Creates the copy, or has it seeded. It holds no slot while it waits for the registry, so that many indices share
+     * one write of it.
+     */
+    public void create(Step.Create step, IndexRules rules, SeedOffer seeds)
+            throws ClusterException, InterruptedException {
+        var source = step.source();
+        String name = source.name();
+        var definition = clusters.limits().call(Lane.CREATE, () -> check(step, rules));
         // Write the registry entry first, so that no process mistakes the new index for one that another program
         // created.
-        var link = rules.registry().links().containsKey(name)
-                ? rules.registry().links().get(name)
-                : link(name, step.source(), step.occupant(), rules);
+        var old = rules.registry().links().get(name);
+        var link = old == null ? linkNew(step, definition, rules) : old;
         if (link == null) {
             return;
         }
-        DefinitionWriter.createSynonymSets(clusters, definition, events);
-        var copy = createIndex(step.source(), definition);
+        var copy = clusters.limits().call(Lane.CREATE, () -> {
+            DefinitionWriter.createSynonymSets(clusters, definition, events);
+            boolean isNameFree = old == null || step.occupant() == null;
+            return isNameFree && seeds.offer(source, definition, link)
+                    ? Optional.<IndexMetadata>empty()
+                    : createEmpty(source, definition, link);
+        });
+        if (copy.isPresent()) {
+            var _ = clusters.store().updateInGroup(stored -> stored.replaceLink(name, link, link.withCopy(copy.get())));
+            events.accept(name + ": created in the target");
+        }
+    }
+
+    /** Writes the first registry entry of an index. Returns null if another process has written one first. */
+    private @Nullable FollowedIndex linkNew(Step.Create step, Definition definition, IndexRules rules)
+            throws ClusterException, InterruptedException {
+        var source = step.source();
+        var occupant = step.occupant();
+        if (occupant != null) {
+            // The target has an empty index with this name, which an operator may have prepared. Check that the copy
+            // can be created before that index is removed.
+            clusters.limits().run(Lane.CREATE, () -> {
+                simulate(definition);
+                new Retirement(clusters, events).retire(occupant, null, null);
+            });
+        }
+        var link = FollowedIndex.to(findPattern(source, null, rules), rules.source(), source);
+        var stored = clusters.store().updateInGroup(registry -> registry.replaceLink(source.name(), null, link));
+        return link.equals(stored.links().get(source.name())) ? link : null;
+    }
+
+    /** Returns the verified index, or empty if another process has already begun to fill it. */
+    private Optional<IndexMetadata> createEmpty(IndexMetadata source, Definition definition, FollowedIndex link)
+            throws ClusterException {
+        var copy = createIndex(source, definition);
         if (clusters.target().readStats(copy).stream().anyMatch(shard -> shard.maxSeqNo() >= 0)) {
-            if (link.equals(clusters.store().readRegistry().links().get(name))) {
+            if (link.equals(clusters.store().readRegistry().links().get(source.name()))) {
                 throw otherData();
             }
-            return;
+            return Optional.empty();
         }
-        if (!hasSameRouting(step.source())) {
+        if (!hasSameRouting(source)) {
             new Retirement(clusters, _ -> {}).retire(copy, link, null);
             throw FailureCode.UNSUPPORTED_INDEX.exception(
                     "its copy would put the same id into another shard. Reindex it in the source, with the version of"
                             + " the target. Or restore snapshots");
         }
-        clusters.store().update(registry -> registry.replaceLink(name, link, link.withCopy(copy)));
-        events.accept(name + ": created in the target");
+        return Optional.of(copy);
     }
 
     /**
@@ -142,22 +183,13 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         if (source != null) {
             new RefusalCheck(clusters).requireNewCopy(source);
         }
-        var _ = link(name, source, rules.target().indices().get(name), rules);
-    }
-
-    /**
-     * Retires any index that the target has under this name, and writes a new registry entry. Returns null if the
-     * source has no such index, or if another process has changed the entry first.
-     */
-    private @Nullable FollowedIndex link(String name, @Nullable IndexMetadata source, @Nullable IndexMetadata occupant,
-            IndexRules rules) throws ClusterException {
         var old = rules.registry().links().get(name);
+        var occupant = rules.target().indices().get(name);
         if (occupant != null) {
             new Retirement(clusters, events).retire(occupant, old, null);
         }
         var link = source == null ? null : FollowedIndex.to(findPattern(source, old, rules), rules.source(), source);
-        var stored = clusters.store().update(registry -> registry.replaceLink(name, old, link)).links().get(name);
-        return Objects.equals(link, stored) ? link : null;
+        clusters.store().update(registry -> registry.replaceLink(name, old, link));
     }
 
     private static String findPattern(IndexMetadata source, @Nullable FollowedIndex old, IndexRules rules) {

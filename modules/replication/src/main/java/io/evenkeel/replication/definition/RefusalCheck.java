@@ -1,5 +1,6 @@
 package io.evenkeel.replication.definition;
 
+import io.evenkeel.replication.cluster.RepositoryCheck;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Caveat;
@@ -32,9 +33,24 @@ public record RefusalCheck(Clusters clusters) {
         if (lacksSeqNos(source)) {
             return Optional.of(RefusalRules.NO_SEQ_NOS);
         }
+        var routing = findForRouting(source, original);
+        String repository = clusters.source().ownSettings().snapshotRepository();
+        if (routing.isEmpty() || repository == null) {
+            return routing;
+        }
+        var check = new RepositoryCheck(clusters, repository);
+        return check.findObstacle().map(obstacle -> withoutRepository(routing.get(), check.describe(obstacle)));
+    }
+
+    /** Returns why only a snapshot can seed a copy of this index, or empty if documents can be copied too. */
+    Optional<Refusal> findForRouting(IndexMetadata source, Definition original) throws ClusterException {
         return source.shards() == 1
                 ? Optional.empty()
                 : RefusalRules.findForRouting(source, original.createdBy(), clusters.target().readNewIndexVersion());
+    }
+
+    static Refusal withoutRepository(Refusal routing, String obstacle) {
+        return Refusal.ofNewCopy(routing.cause(), "A restored copy would keep the routing, but " + obstacle);
     }
 
     /** Reads the statistics twice, so that the first write of a shard is not mistaken for a lack. */

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
@@ -34,7 +35,13 @@ public record AliasRules(Catalog source, Catalog target, Map<String, Step> steps
      * @param indices the copies that the alias must point to
      * @param removed the copies from which the alias must be removed
      */
-    public record Point(String alias, Set<String> indices, Set<String> removed) implements Decision {}
+    public record Point(String alias, Set<String> indices, Set<String> removed) implements Decision {
+
+        /** Returns the copy to which the alias must point, if that is only one. */
+        Optional<String> findSoleIndex() {
+            return indices.size() == 1 ? Optional.of(indices.iterator().next()) : Optional.empty();
+        }
+    }
 
     /** The alias stays unchanged until these indices have caught up or are being replicated again. */
     public record Wait(String alias, Set<String> indices) implements Decision {}

@@ -79,9 +79,9 @@ public record FollowedIndex(String selectedBy, String sourceCluster, long source
                 requireNonNull(targetCreatedAt), sourceUuid, sourceCreatedAt, Set.of(), aliases, movingAliases, false);
     }
 
-    public FollowedIndex withSoleAlias(String alias) {
+    public FollowedIndex plusSoleAliases(Set<String> more) {
         var all = new TreeSet<>(soleAliases);
-        all.add(alias);
+        all.addAll(more);
         return withSoleAliases(all);
     }
 

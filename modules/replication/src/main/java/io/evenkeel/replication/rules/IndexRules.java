@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import java.util.HashMap;
 import static java.util.Objects.requireNonNull;
 
 import java.util.ArrayList;
@@ -98,14 +99,18 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
 
     /**
      * Returns the registry with the current aliases recorded for each index that has the same aliases in both clusters.
-     * For any other index, it records which aliases the decisions are about to move. Store the result before applying
-     * the decisions, so that a rewind can detect unreplicated alias changes even after a crash.
+     * For any other index, it records which aliases the decisions are about to move. It also records the
+     * {@linkplain FollowedIndex#soleAliases sole aliases}. Store the result before applying the decisions, so that a
+     * rewind can detect unreplicated alias changes even after a crash.
      */
     public Registry rememberAliases(Registry stored, List<AliasRules.Decision> decisions) {
         var movable = new HashSet<String>();
+        var sole = new HashMap<String, Set<String>>();
         for (var decision : decisions) {
             if (decision instanceof AliasRules.Point point) {
                 movable.add(point.alias());
+                point.findSoleIndex()
+                        .ifPresent(index -> sole.computeIfAbsent(index, _ -> new TreeSet<>()).add(point.alias()));
             }
         }
         var next = stored;
@@ -117,7 +122,8 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
             var original = source.find(name, link.sourceUuid());
             var copy = target.find(name, link.targetUuid());
             if (original != null && copy != null) {
-                var updated = recordAliases(link, original.aliases(), copy.aliases(), movable);
+                var updated = recordAliases(link, original.aliases(), copy.aliases(), movable)
+                        .plusSoleAliases(sole.getOrDefault(name, Set.of()));
                 next = updated.equals(link) ? next : next.replaceLink(name, link, updated);
             }
         }

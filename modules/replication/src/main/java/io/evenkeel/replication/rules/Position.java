@@ -131,6 +131,20 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
      */
     public record Rejected(@Nullable String routing, @Nullable String reason) {}
 
+    /**
+     * Returns the position of a shard that was restored from a snapshot. It is that of an initial sync whose cursor has
+     * reached the noted checkpoint, so everything above that is read again before the shard has caught up.
+     *
+     * @param documents the number of documents in the restored shard, without nested ones
+     */
+    public static Position seeded(Seed.Shard noted, ShardStats restored, long documents) {
+        return new Position(
+                new Source(noted.history(), noted.term(), noted.checkpoint(), restored.maxSeqNo(), -1,
+                        noted.checkpoint()),
+                new Target(restored.history(), restored.maxSeqNo(), documents, Claims.NONE), Map.of(), List.of(), null,
+                null, null);
+    }
+
     public static Position start(ShardStats source, long term, ShardStats target) {
         return new Position(Source.at(source.history(), term, -1), new Target(target.history(), -1, 0, Claims.NONE),
                 Map.of(), List.of(), null, null, null);

@@ -131,6 +131,8 @@ public final class RefusalRules {
         return Optional.of(Refusal.ofNewCopy(
                 "it has several shards and was not created by Elasticsearch 9.4 or later, so a copy in the target"
                         + " would put the same id into another shard. An upgrade of the source does not change that",
-                "Reindex it in the source, into an index whose number_of_routing_shards equals its number_of_shards"));
+                "Name a snapshot repository, with snapshotRepository or --snapshot-repository, because a restored"
+                        + " copy keeps the routing. Or reindex it in the source, into an index whose"
+                        + " number_of_routing_shards equals its number_of_shards"));
     }
 }

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import java.util.Set;
+import java.time.Duration;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
@@ -52,6 +54,14 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
         return requireNonNull(cloneBlocks);
     }
 
+    /**
+     * Returns how long changes that can wait should collect before this registry is written again. The time grows with
+     * its size, so that such writes have about the same bytes per second with any number of indices.
+     */
+    public Duration restAfterWrite() {
+        return Duration.ofMillis(12L * links.size());
+    }
+
     /** Replaces the entry of an index, unless it is no longer {@code expected}. Null means no entry. */
     public Registry replaceLink(String name, @Nullable FollowedIndex expected, @Nullable FollowedIndex next) {
         if (!Objects.equals(links.get(name), expected)) {
@@ -76,7 +86,9 @@ public record Registry(Map<String, FollowedIndex> links, List<RetiredCopy> retir
             }
             var moving = new TreeSet<>(link.movingAliases());
             moving.add(point.alias());
-            return link.withAliases(link.aliases(), moving);
+            return link.withAliases(link.aliases(), moving)
+                    .plusSoleAliases(
+                            point.findSoleIndex().equals(Optional.of(name)) ? Set.of(point.alias()) : Set.of());
         });
         return new Registry(changed, retired, definitions, closures, definitionSources, cloneBlocks);
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.service;
 
+import io.evenkeel.replication.seed.SeedCleanup;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.alert.ProblemReported;
@@ -64,6 +65,7 @@ final class Direction implements AutoCloseable {
     private final InstantSource clock;
     private final Clusters clusters;
     private final Reversal reversal;
+    private final AbandonedSeeds abandoned;
     /** The results of comparisons that the inventory has not received yet, by the UUID of the copy. */
     private final Map<String, Flaw> compared = new ConcurrentHashMap<>();
     private TargetCheck target;
@@ -94,6 +96,8 @@ final class Direction implements AutoCloseable {
         move = status.move();
         permit = new ServicePermit(service, active, current, clock);
         clusters = service.from(active, clock);
+        abandoned = new AbandonedSeeds(
+                new SeedCleanup(service.from(service.service().other(active), clock), service.selection(), this::log));
         target = new TargetCheck(clusters, service.selection());
         reversal = new Reversal(permit::rewind,
                 move != null && move.isVerified() ? ReplicatedData.leftBy(move, service.service()) : null, quiet, clock,
@@ -138,28 +142,33 @@ final class Direction implements AutoCloseable {
 
     /** Starts replication or advances a reversal if needed, and stores a report in the target. */
     void advance() throws ClusterException, InterruptedException {
+        logNewWarnings();
         var earlier = readReport();
         if (earlier == null) {
             forgetInventory();
         }
         if (earlier == null || (!earlier.hasCaughtUp() && permit.rewind().mode() == RewindPermit.Mode.STOPPED)
                 || permit.isFenced() || hasMissedTurn(earlier)) {
-            close();
+            stopReplicator();
         }
         var running = replicator;
         var known = Objects.requireNonNullElseGet(earlier,
                 () -> ReplicationReport.waiting(clock.instant(), State.COPYING, "replication is starting"));
         store(running == null ? start(known) : report(running, known));
-        if (running != null) {
-            logNew(running.status().warnings());
-        }
+
     }
 
     void countError(ClusterException failed) {
         clusters.target().counters().countError(Failure.of(failed));
     }
 
-    private void logNew(List<String> current) {
+    private void logNewWarnings() {
+        var current = new ArrayList<>(abandoned.warnings());
+        var running = replicator;
+        if (running != null) {
+            current.addAll(running.status().warnings());
+            current.addAll(running.status().listAdvice());
+        }
         for (String warning : current) {
             if (!warnings.contains(warning)) {
                 LOG.atWarn()
@@ -190,7 +199,7 @@ final class Direction implements AutoCloseable {
             }
             return report;
         } catch (ClusterException failed) {
-            close();
+            stopReplicator();
             throw failed;
         }
     }
@@ -290,7 +299,7 @@ final class Direction implements AutoCloseable {
         try {
             started.start();
         } catch (ClusterException failed) {
-            close();
+            stopReplicator();
             throw failed;
         }
         return report(started, earlier);
@@ -342,6 +351,7 @@ final class Direction implements AutoCloseable {
             if (poll != null && (source == null || !poll.at().equals(source.at()))) {
                 source = SourceView.read(clusters.source(), poll, inventory.replacements());
                 pendingAliases = poll.pendingAliases();
+                inventory.noteSeeds(poll.indices(), poll.at());
             }
             for (String copy : List.copyOf(compared.keySet())) {
                 inventory.noteComparison(copy, requireNonNull(compared.remove(copy)));
@@ -400,6 +410,11 @@ final class Direction implements AutoCloseable {
 
     @Override
     public void close() {
+        abandoned.close();
+        stopReplicator();
+    }
+
+    private void stopReplicator() {
         if (replicator != null) {
             replicator.close();
             replicator = null;

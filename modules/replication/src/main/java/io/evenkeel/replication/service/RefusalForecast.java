@@ -1,5 +1,7 @@
 package io.evenkeel.replication.service;
 
+import java.util.Optional;
+import io.evenkeel.replication.cluster.RepositoryCheck;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.CatalogReader;
@@ -23,7 +25,7 @@ import java.util.TreeMap;
  * What replication would refuse or warn about in the indices of a service. It needs no running process.
  *
  * @param refused the reason for each index that is refused, by its name
- * @param caveats the {@linkplain Caveat caveats} of the existing copies
+ * @param caveats the {@linkplain Caveat caveats} of the existing copies, and why a snapshot repository cannot serve
  */
 public record RefusalForecast(SortedMap<String, String> refused, List<String> caveats) {
 
@@ -47,7 +49,19 @@ public record RefusalForecast(SortedMap<String, String> refused, List<String> ca
                 refused.put(Selection.label(name), Failure.of(failed).message());
             }
         }
+        for (var source : List.of(service.service().primary(), service.service().standby())) {
+            findObstacle(from(service, source)).ifPresent(caveats::add);
+        }
         return new RefusalForecast(refused, caveats);
+    }
+
+    private static Optional<String> findObstacle(Clusters clusters) throws ClusterException {
+        String repository = clusters.source().ownSettings().snapshotRepository();
+        if (repository == null) {
+            return Optional.empty();
+        }
+        var check = new RepositoryCheck(clusters, repository);
+        return check.findObstacle().map(check::describe);
     }
 
     private static Clusters from(ReplicatedService service, ClusterId source) {

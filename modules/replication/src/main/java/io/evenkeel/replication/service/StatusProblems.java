@@ -68,6 +68,11 @@ final class StatusProblems {
         if (progress.rejected() > 0) {
             return Optional.of("the target has rejected " + Counts.exact(progress.rejected(), "document"));
         }
-        return index.differences().stream().findFirst();
+        var seed = index.seed();
+        if (seed != null) {
+            return Optional.of(seed.describe() + " (" + seed.snapshot() + " in repository " + seed.repository() + ")"
+                    + (index.advice() == null ? "" : ": " + index.advice()));
+        }
+        return index.advice() == null ? index.differences().stream().findFirst() : Optional.of(index.advice());
     }
 }

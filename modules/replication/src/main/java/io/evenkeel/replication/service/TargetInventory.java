@@ -1,5 +1,8 @@
 package io.evenkeel.replication.service;
 
+import io.evenkeel.replication.IndexStatus;
+import java.util.Objects;
+import io.evenkeel.replication.seed.SeedProgress;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -59,6 +62,7 @@ final class TargetInventory {
     private final List<Problem> problems = new ArrayList<>();
     private @Nullable SourceView lastPoll;
     private @Nullable Long synced;
+    private List<SeedProgress> seeds = List.of();
     private @Nullable Instant progressAt;
 
     /** @param earlier the last report of the writer that replicated in this direction before */
@@ -104,6 +108,15 @@ final class TargetInventory {
 
     private List<String> expressions() {
         return entries.stream().map(DirectIndex::name).toList();
+    }
+
+    /** Counts a snapshot or a restore that has advanced since the last call as progress of the initial sync. */
+    void noteSeeds(List<IndexStatus> statuses, Instant now) {
+        var next = statuses.stream().map(IndexStatus::seed).filter(Objects::nonNull).toList();
+        if (!seeds.containsAll(next)) {
+            progressAt = now;
+        }
+        seeds = next;
     }
 
     /** Records the result of a comparison. It lasts until the next comparison of that copy, or until a resync. */

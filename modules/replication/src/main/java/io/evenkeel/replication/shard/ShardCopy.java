@@ -1,5 +1,6 @@
 package io.evenkeel.replication.shard;
 
+import java.util.function.LongConsumer;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.index.DocumentId;
@@ -228,7 +229,7 @@ public final class ShardCopy {
         private final PrimaryShard target;
         private final ConcurrencyLimits.Work proceed;
         private final long checkpoint;
-        private final ConcurrencyLimits.Lane lane;
+        private final boolean isSync;
         private final VersionSum evidence = new VersionSum();
 
         /** The pages read so far contain all documents up to this sequence number. */
@@ -241,15 +242,13 @@ public final class ShardCopy {
             checkpoint = source.stats().checkpoint();
             var copied = writer.position().source();
             readUpTo = copied.copiedUpTo();
-            lane = copied.writtenUpTo() < 0 && checkpoint - readUpTo > SYNC_BACKLOG
-                    ? ConcurrencyLimits.Lane.SYNC
-                    : ConcurrencyLimits.Lane.FOLLOW;
+            isSync = copied.writtenUpTo() < 0 && checkpoint - readUpTo > SYNC_BACKLOG;
         }
 
         void run() throws ClusterException, InterruptedException {
             try {
                 while (writer.position().source().writtenUpTo() < checkpoint && hasMore()) {
-                    clusters.limits().run(lane, this::takeTurn);
+                    clusters.limits().runInSlot(chooseLane(), this::takeTurn);
                 }
             } catch (ClusterException failed) {
                 // Use smaller pages, because on a slow network the same batch would time out again.
@@ -261,6 +260,15 @@ public final class ShardCopy {
             }
         }
 
+        private ConcurrencyLimits.Lane chooseLane() {
+            if (isSync) {
+                return ConcurrencyLimits.Lane.SYNC;
+            }
+            return checkpoint - readUpTo > SYNC_BACKLOG
+                    ? ConcurrencyLimits.Lane.FOLLOW
+                    : clusters.limits().chooseForFewWrites();
+        }
+
         private boolean hasMore() {
             return readUpTo < checkpoint + MAX_ABOVE_CHECKPOINT;
         }
@@ -269,21 +277,22 @@ public final class ShardCopy {
          * Copies pages until the pass ends, or until this shard must yield its slot to a waiting shard. It holds at
          * most two pages in memory, and none after it returns.
          */
-        private void takeTurn() throws ClusterException, InterruptedException {
-            var isOver = clusters.limits().startTurn(lane);
+        private void takeTurn(ConcurrencyLimits.Slot slot) throws ClusterException, InterruptedException {
             proceed.run();
-            var next = new AtomicReference<>(read());
-            while (hasMore() && !isOver.getAsBoolean() && countBytes(next.get().hits()) <= MAX_BYTES_FOR_READ_AHEAD) {
+            var next = new AtomicReference<>(read(slot::tradeIfSmall));
+            while (hasMore() && !slot.isTurnOver() && countBytes(next.get().hits()) <= MAX_BYTES_FOR_READ_AHEAD) {
                 var page = next.get();
-                Parallel.run(List.of(() -> write(page), () -> next.set(read())));
+                Parallel.run(List.of(() -> write(slot, page), () -> next.set(read(_ -> {}))));
                 proceed.run();
             }
-            write(next.get());
+            slot.tradeIfSmall(countBytes(next.get().hits()));
+            write(slot, next.get());
         }
 
-        private Pager.Page read() throws ClusterException {
+        private Pager.Page read(LongConsumer beforeLast) throws ClusterException {
             var format = definition.follow(source.index(), target.index());
-            var page = pager.next(source, new SeqNoRange(readUpTo, checkpoint), format.maxHits(), format.inSource());
+            var page = pager.next(source, new SeqNoRange(readUpTo, checkpoint), format.maxHits(), format.inSource(),
+                    beforeLast);
             if (page.hits().stream().anyMatch(hit -> hit.primaryTerm() > source.term())) {
                 throw source.replaced();
             }
@@ -291,12 +300,12 @@ public final class ShardCopy {
             return page;
         }
 
-        private void write(Pager.Page page) throws ClusterException, InterruptedException {
+        private void write(ConcurrencyLimits.Slot slot, Pager.Page page) throws ClusterException, InterruptedException {
             versions.recognition().observe(evidence, page.hits(), checkpoint);
             // Skip only the leading documents that were already copied. Everything after the first new document is
             // written again, so that the target keeps the order of the source.
             var documents = page.hits().stream().dropWhile(hit -> copiedAhead.contains(hit.seqNo())).toList();
-            writeDurable(source, target, lane, documents, position -> advance(position, page));
+            writeDurable(source, target, slot, documents, position -> advance(position, page));
             if (!documents.isEmpty()) {
                 copiedAhead.tailSet(documents.getFirst().seqNo()).clear();
                 documents.forEach(hit -> copiedAhead.add(hit.seqNo()));
@@ -323,13 +332,11 @@ public final class ShardCopy {
 
     /**
      * Waits until the documents are durable in the source, updates the mapping of the copy, and writes the documents.
-     *
-     * @param lane the lane in which the caller holds a slot
      */
-    private void writeDurable(PrimaryShard source, PrimaryShard target, ConcurrencyLimits.Lane lane,
+    private void writeDurable(PrimaryShard source, PrimaryShard target, ConcurrencyLimits.Slot slot,
             List<Hit> documents, ShardWriter.Advance advance) throws ClusterException, InterruptedException {
         // Count the size twice, because the page that is read ahead is about as large.
-        var durable = source.awaitDurable(length -> clusters.limits().pause(lane, length, 2 * countBytes(documents)));
+        var durable = source.awaitDurable(length -> slot.pause(length, 2 * countBytes(documents)));
         var format = definition.follow(durable.index(), target.index());
 
         var parts = BulkRequest.split(documents, Hit::bytes);
@@ -369,15 +376,14 @@ public final class ShardCopy {
             throws ClusterException, InterruptedException {
         var sent = new HashSet<String>();
         for (var part : ids.stream().gather(Gatherers.windowFixed(IDS_AT_ONCE)).toList()) {
-            clusters.limits().run(ConcurrencyLimits.Lane.FOLLOW, () -> {
+            clusters.limits().runInSlot(ConcurrencyLimits.Lane.FOLLOW, slot -> {
                 deleteIfGone(source, target, part);
                 var format = definition.follow(source.index(), target.index());
                 Pager.forDocuments(clusters.source())
                         .visit(source, Searchable.query(part.stream().map(DocumentId::id).toList()),
                                 SeqNoRange.upTo(writer.position().source().copiedUpTo()), format.maxHits(),
                                 format.inSource(), page -> {
-                                    writeDurable(source, target, ConcurrencyLimits.Lane.FOLLOW, page,
-                                            ShardWriter.Advance.NONE);
+                                    writeDurable(source, target, slot, page, ShardWriter.Advance.NONE);
                                     page.forEach(hit -> sent.add(hit.id()));
                                 });
             });

@@ -59,7 +59,7 @@ final class VersionRepair {
         var versions = requireNonNull(writer.position().versions());
         var range = new SeqNoRange(requireNonNull(versions.checkedUpTo()), versions.dueAt());
         var format = definition.follow(source.index(), target.index());
-        var page = pager.next(source, range, Math.min(IDS_AT_ONCE, format.maxHits()), false);
+        var page = pager.next(source, range, Math.min(IDS_AT_ONCE, format.maxHits()), false, _ -> {});
         var listed = page.hits().stream().filter(hit -> range.contains(hit.seqNo())).toList();
         var shard = new RemoteTargetShard(target, definition, format, clusters.limits());
         var before = shard.get(listed.stream().map(Hit::documentId).toList());

@@ -64,6 +64,13 @@ final class StoredJsonTest {
                      "pauses": [{"from": "2027-01-01T00:00:00Z", "to": "2027-01-01T00:00:01Z" MORE}] MORE} MORE}],
                      "shortfalls": [{"name": "live", "found": 1, "expected": 9, "hasAlias": true MORE}],
                      "flaws": [{"cause": "REJECTED", "index": "shop", "missing": 1, "documents": 9, "hasAlias": true, "undeleted": 2, "foreignWrites": 3 MORE}] MORE} MORE}""",
+            "seeds",
+            """
+                    {"running": {"shop": {"sourceCluster": "c", "sourceUuid": "s", "repository": "r",
+                        "attempts": ["00000000-0000-0000-0000-000000000001"], "end": [9], "copyUuid": "t", "discarded": null,
+                        "noted": [{"history": "a", "term": 1, "checkpoint": 7 MORE}] MORE}},
+                     "leftovers": [{"cluster": "c", "repository": "r", "attempt": "00000000-0000-0000-0000-000000000002",
+                        "index": "shop" MORE}] MORE}""",
             "partial", """
                     {"foundAt": "2027-01-01T00:00:00Z" MORE}""", "owners", """
                     {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated",

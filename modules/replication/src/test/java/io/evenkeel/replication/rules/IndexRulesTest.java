@@ -22,7 +22,7 @@ final class IndexRulesTest {
     private static final IndexMetadata COPY = index("shop-1", "copy", 1, "shop");
     private static final IndexMetadata SUCCESSOR = index("shop-2", "successor", 2, "shop");
     private static final FollowedIndex LINK =
-            FollowedIndex.to("shop*", cluster("source"), ORIGINAL).withCopy(COPY).withSoleAlias("shop");
+            FollowedIndex.to("shop*", cluster("source"), ORIGINAL).withCopy(COPY).plusSoleAliases(Set.of("shop"));
     private static final Registry LINKED = Registry.EMPTY.replaceLink("shop-1", null, LINK);
 
     private static IndexMetadata index(String name, String uuid, int days, String... aliases) {

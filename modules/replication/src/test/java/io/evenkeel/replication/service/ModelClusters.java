@@ -123,7 +123,7 @@ final class ModelClusters {
 
     private void rememberSoleAlias(String name, String alias) {
         var link = registry.links().get(name);
-        registry = registry.replaceLink(name, link, link.withSoleAlias(alias));
+        registry = registry.replaceLink(name, link, link.plusSoleAliases(Set.of(alias)));
     }
 
     private void carryOut(String name, Step step, IndexRules rules, Instant now) {

@@ -417,7 +417,7 @@ final class TargetInventoryTest {
         var previous = other("previous", -10, isRollover ? Set.of("live") : Set.of());
         for (var old : List.of(first, previous)) {
             registry = registry.replaceLink(old.name(), null,
-                    FollowedIndex.to("other", catalog(Stream.of()), old).withSoleAlias("live"));
+                    FollowedIndex.to("other", catalog(Stream.of()), old).plusSoleAliases(Set.of("live")));
         }
 
         poll(1, source(OPEN, 999), copy(9), first, previous);

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.testing;
 
+import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
@@ -33,9 +34,11 @@ final class ReplicatorMain {
     static final String SOURCE_AUTHORIZATION = "SOURCE_AUTHORIZATION";
     static final String TARGET_AUTHORIZATION = "TARGET_AUTHORIZATION";
     static final String ALLOW_CLOSE = "ALLOW_CLOSE";
+    /** Empty for no repository. */
+    static final String SNAPSHOT_REPOSITORY = "SNAPSHOT_REPOSITORY";
 
-    /** Faster than the default, so that the tests are short. */
-    static final Pace PACE = new Pace(4, Duration.ofMillis(300));
+    /** Faster than the default, so that the tests are short. With a repository, each index is seeded. */
+    static final Pace PACE = new Pace(4, Duration.ofMillis(300), -1);
 
     static final ObjectMapper JSON = JsonMapper.builder().addModule(new JavaTimeModule()).build();
 
@@ -47,7 +50,11 @@ final class ReplicatorMain {
         var settings =
                 new Replicator.Settings(new Selection(Stream.of(arguments).skip(2).toList(), Set.of()), List.of(), PACE,
                         Map.of(), Map.of(), new Permit.ByHand(Boolean.parseBoolean(System.getenv(ALLOW_CLOSE))));
-        var replicator = new Replicator(new ReplicatedCluster(source), new ReplicatedCluster(target), settings,
+        String repository = System.getenv(SNAPSHOT_REPOSITORY);
+        var own = repository.isEmpty()
+                ? PerClusterSettings.NONE
+                : PerClusterSettings.NONE.withSnapshotRepository(repository);
+        var replicator = new Replicator(new ReplicatedCluster(source, own), new ReplicatedCluster(target), settings,
                 InstantSource.system(), System.out::println);
         replicator.start();
         ReplicationStatus printed = null;

@@ -57,6 +57,13 @@ public final class Shop implements AutoCloseable {
                                  'cluster:admin/script/delete', 'cluster:admin/synonyms/get', 'cluster:admin/synonyms/put'],
                      'indices': [{'names': ['shop-*', 'evenkeel-replication', 'evenkeel-retired-*'], 'privileges': ['manage', 'read', 'write']}]}""";
 
+    private static final String TO_SNAPSHOT = """
+            'cluster': ['cluster:admin/repository/get', 'cluster:admin/snapshot/get', 'cluster:admin/snapshot/create',
+                        'cluster:admin/snapshot/status*', 'cluster:admin/snapshot/delete',""";
+    private static final String TO_RESTORE =
+            """
+                    'cluster': ['cluster:admin/repository/get', 'cluster:admin/snapshot/get', 'cluster:admin/snapshot/restore',""";
+
     public final String name = "shop-" + UUID.randomUUID().toString().substring(0, 8);
     public URI source;
     public URI target;
@@ -67,6 +74,7 @@ public final class Shop implements AutoCloseable {
     private final Map<ClusterId, String> apiKeys = new HashMap<>();
     private final List<ChildProcess> started = new ArrayList<>();
     private boolean isReversed;
+    private boolean hasRepositories;
 
     public Shop(TwoClusters clusters) {
         this(clusters.url(PRIMARY), clusters.url(STANDBY), clusters.processes());
@@ -103,7 +111,38 @@ public final class Shop implements AutoCloseable {
         isReversed = !isReversed;
         source = isReversed ? standby : primary;
         target = isReversed ? primary : standby;
-        apiKeys.replaceAll((cluster, _) -> createKey(cluster, cluster.equals(sourceId()) ? SOURCE_ROLE : TARGET_ROLE));
+        renewKeys();
+    }
+
+    private void renewKeys() {
+        String ofSource = hasRepositories ? SOURCE_ROLE.replace("'cluster': [", TO_SNAPSHOT) : SOURCE_ROLE;
+        String ofTarget = hasRepositories ? TARGET_ROLE.replace("'cluster': [", TO_RESTORE) : TARGET_ROLE;
+        apiKeys.replaceAll((cluster, _) -> createKey(cluster, cluster.equals(sourceId()) ? ofSource : ofTarget));
+    }
+
+    /** Gives each cluster a repository that the other one reads, and the API keys the privileges for a seed. */
+    public void createRepositories() {
+        hasRepositories = true;
+        renewKeys();
+        for (var writer : TwoClusters.BOTH) {
+            TwoClusters.BOTH.forEach(cluster -> register(cluster, writer, "'readonly': " + !cluster.equals(writer)));
+        }
+    }
+
+    /** Registers the repository of the writer in a cluster, with further settings. */
+    public void register(ClusterId cluster, ClusterId writer, String settings) {
+        String location = settings.contains("'location'") ? "" : "'location': '" + repository(writer) + "', ";
+        call(cluster, "PUT", "/_snapshot/" + repository(writer) + "?verify=false",
+                "{'type': 'fs', 'settings': {" + location + settings + "}}");
+    }
+
+    public String repository(ClusterId writer) {
+        return name + "-" + writer;
+    }
+
+    /** The names of the snapshots in the repository of this cluster. */
+    public List<String> snapshots(ClusterId writer) {
+        return call(writer, "GET", "/_snapshot/" + repository(writer) + "/_all", "").findValuesAsText("snapshot");
     }
 
     ClusterId sourceId() {
@@ -342,7 +381,7 @@ public final class Shop implements AutoCloseable {
             get(cluster, "/@*,evenkeel-*/_settings/index.uuid?expand_wildcards=all").forEachEntry(
                     (index, _) -> Indices.send(url(cluster), "DELETE", "/" + URLEncoder.encode(index, UTF_8), ""));
             // Replication would copy these in later tests.
-            Stream.of("/_ingest/pipeline/@*", "/_search/pipeline/@*", "/_scripts/@")
+            Stream.of("/_snapshot/@*", "/_ingest/pipeline/@*", "/_search/pipeline/@*", "/_scripts/@")
                     .forEach(path -> Indices.send(url(cluster), "DELETE", expand(path), ""));
         }
     }

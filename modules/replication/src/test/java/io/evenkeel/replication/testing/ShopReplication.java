@@ -62,6 +62,7 @@ public final class ShopReplication {
     private Map<String, Duration> retention = Map.of();
     private Map<String, Boolean> keepVersions = Map.of();
     private boolean allowsClose;
+    private boolean seeds;
 
     /** How long one run in this JVM may take. */
     public Duration limit = Shop.LIMIT;
@@ -105,8 +106,14 @@ public final class ShopReplication {
                 .toList());
     }
 
-    private PerClusterSettings ownSettings(ClusterId cluster) {
-        return ownSettings.getOrDefault(cluster, PerClusterSettings.NONE);
+    public PerClusterSettings ownSettings(ClusterId cluster) {
+        var own = ownSettings.getOrDefault(cluster, PerClusterSettings.NONE);
+        return seeds ? own.withSnapshotRepository(shop.repository(cluster)) : own;
+    }
+
+    /** As {@code --snapshot-repository} does, from now on, with the repository of whichever cluster is the source. */
+    public void useRepository(boolean next) {
+        seeds = next;
     }
 
     /** As {@code --ignore-definition} does, from now on. */
@@ -212,7 +219,8 @@ public final class ShopReplication {
         return shop.launch(ReplicatorMain.class, arguments.toList(),
                 Map.of(ReplicatorMain.SOURCE_AUTHORIZATION, authorization(shop.sourceId()),
                         ReplicatorMain.TARGET_AUTHORIZATION, authorization(shop.targetId()), ReplicatorMain.ALLOW_CLOSE,
-                        String.valueOf(allowsClose)));
+                        String.valueOf(allowsClose), ReplicatorMain.SNAPSHOT_REPOSITORY,
+                        seeds ? shop.repository(shop.sourceId()) : ""));
     }
 
     /** Waits until any started process has reported such a status. */
@@ -319,15 +327,15 @@ public final class ShopReplication {
         return writes;
     }
 
-    private Selection selection() {
+    public Selection selection() {
         return ReplicatorMain.settings(patterns, List.of()).selection();
     }
 
-    private ClusterClient connectToSource() {
+    public ClusterClient connectToSource() {
         return ReplicatorMain.connect(shop.source, authorization(shop.sourceId()), "the source");
     }
 
-    private ClusterClient connectToTarget() {
+    public ClusterClient connectToTarget() {
         return ReplicatorMain.connect(shop.target, authorization(shop.targetId()), "the target");
     }
 

@@ -1,5 +1,7 @@
 package io.evenkeel.server.access;
 
+import io.evenkeel.core.cluster.ClusterId;
+import java.util.function.Function;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.event.FallbackAlias;
@@ -131,8 +133,20 @@ public record ClusterNeeds(EvenkeelConfig config, EvenkeelConfig.Cluster cluster
                 direct.filter(DirectIndex::isReplicated).flatMap(index -> withMembers(index.pattern().inclusion()));
             case POSITIONS -> Stream.of(Registry.INDEX, Registry.UNREPLICATED).filter(_ -> isReplicated());
             case RETIRED -> Stream.of(RetiredCopy.PREFIX + "*").filter(_ -> isReplicated());
+            case SNAPSHOTS -> seededFrom(_ -> cluster.id());
+            case RESTORES ->
+                seededFrom(service -> service.primary().equals(cluster.id()) ? service.standby() : service.primary());
             case DRILL -> Stream.of(DrillRun.INDEX + "*");
         };
+    }
+
+    /** Returns the replicated indices of the services in which this source has a snapshot repository. */
+    private Stream<String> seededFrom(Function<EvenkeelConfig.Service, ClusterId> source) {
+        return services()
+                .filter(service -> config.cluster(source.apply(service)).indexSettings().snapshotRepository() != null)
+                .flatMap(service -> service.direct().stream())
+                .filter(DirectIndex::isReplicated)
+                .flatMap(index -> withMembers(index.pattern().inclusion()));
     }
 
     /**

@@ -15,7 +15,9 @@ public enum ClusterRole {
                     ReadAccounts.ROLES, ReadAccounts.MAPPINGS),
             grant(Scope.DIRECT, "read monitor view_index_metadata", ReadAccounts.USERS, ReadAccounts.ROLES,
                     ReadAccounts.MAPPINGS),
-            grant(Scope.REPLICATED, "read", "cluster:admin/synonyms/get"), grant(Scope.POSITIONS, "read")),
+            grant(Scope.REPLICATED, "read", "cluster:admin/synonyms/get"), grant(Scope.POSITIONS, "read"),
+            grant(Scope.SNAPSHOTS, "read", Snapshots.REPOSITORIES),
+            grant(Scope.RESTORES, "read", Snapshots.REPOSITORIES)),
     /**
      * The cluster privilege {@code manage} can read any index by snapshot and restore. Only node replacement needs it,
      * to exclude a node from shard allocation. Write blocks are recorded in a component template.
@@ -35,7 +37,10 @@ public enum ClusterRole {
             grant(Scope.REPLICATED, "manage read write", "monitor", "manage_index_templates", "manage_pipeline",
                     "cluster:admin/script/put", "cluster:admin/script/delete", "cluster:admin/synonyms/get",
                     "cluster:admin/synonyms/put"),
-            grant(Scope.POSITIONS, "manage read write"), grant(Scope.RETIRED, "manage read write")),
+            grant(Scope.POSITIONS, "manage read write"), grant(Scope.RETIRED, "manage read write"),
+            grant(Scope.SNAPSHOTS, "manage", Snapshots.REPOSITORIES, Snapshots.GET, "cluster:admin/snapshot/create",
+                    "cluster:admin/snapshot/status*", "cluster:admin/snapshot/delete"),
+            grant(Scope.RESTORES, "manage", Snapshots.REPOSITORIES, Snapshots.GET, "cluster:admin/snapshot/restore")),
     DRILL("the drill user", "drills.user", grant(Scope.DRILL, "read write view_index_metadata"),
             grant(Scope.FALLBACK, "read")),
     /** The privileges that Evenkeel's clients need in addition to the application's own role. */
@@ -54,9 +59,18 @@ public enum ClusterRole {
         private ReadAccounts() {}
     }
 
+    /** Seeds are granted by action, because Elasticsearch has no privilege short of {@code manage} for a restore. */
+    private static final class Snapshots {
+
+        static final String REPOSITORIES = "cluster:admin/repository/get";
+        static final String GET = "cluster:admin/snapshot/get";
+
+        private Snapshots() {}
+    }
+
     /** A category of indices. {@link ClusterNeeds} resolves it to index names. */
     public enum Scope {
-        MOVABLE, CANARY, FALLBACK, EXPIRY, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, DRILL
+        MOVABLE, CANARY, FALLBACK, EXPIRY, QUEUED, DIRECT, REPLICATED, POSITIONS, RETIRED, SNAPSHOTS, RESTORES, DRILL
     }
 
     /**

@@ -255,7 +255,11 @@ final class ConfigReader {
                 .stream()
                 .map(text -> checked(cluster, "ignoreDefinitions", text, PerClusterSettings::checkIgnored, text))
                 .toList();
-        return new PerClusterSettings(entries, ignored);
+        var own = new PerClusterSettings(entries, ignored);
+        String repository = cluster.textOrNull("snapshotRepository");
+        return repository == null
+                ? own
+                : checked(cluster, "snapshotRepository", repository, own::withSnapshotRepository, own);
     }
 
     private static Cluster cluster(Section section, DefaultUsers users) {

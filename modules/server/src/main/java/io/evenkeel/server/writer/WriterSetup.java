@@ -81,7 +81,7 @@ public final class WriterSetup {
     public static ReplicatedService forReplication(EvenkeelConfig config, DecisionPolicy.Service service) {
         return connect(config, service,
                 id -> new ReplicatedCluster(new ClusterClient(manageAccess(config, id), id.value()),
-                        ReplicatedCluster.Bulks.of(target(config, id).auth(), target(config, id).compresses()),
+                        new ReplicatedCluster.Bulks(target(config, id).auth(), target(config, id).compresses()),
                         config.cluster(id).indexSettings()));
     }
 

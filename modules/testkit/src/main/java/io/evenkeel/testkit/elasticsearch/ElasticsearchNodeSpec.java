@@ -71,7 +71,12 @@ public record ElasticsearchNodeSpec(String name, String clusterName, String host
 
     /** For a busy host, on which a node needs more time to respond to the others. */
     public ElasticsearchNodeSpec patient() {
-        var settings = new HashMap<>(LabSettings.PATIENT);
+        return withDefaults(LabSettings.PATIENT);
+    }
+
+    /** Adds the settings that this node does not have yet. */
+    public ElasticsearchNodeSpec withDefaults(Map<String, String> defaults) {
+        var settings = new HashMap<>(defaults);
         settings.putAll(extraSettings);
         return new ElasticsearchNodeSpec(name, clusterName, host, httpPort, transportPort, roles, zone, attributes,
                 seedHosts, initialMasterNodes, heapMb, settings, isOptimized);

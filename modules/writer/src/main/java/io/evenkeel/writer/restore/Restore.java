@@ -77,8 +77,8 @@ public final class Restore implements AutoCloseable {
         return catchUp(plan.copy(), progress);
     }
 
-    private SnapshotRepository repository(IndexPlan.Source source) {
-        return new SnapshotRepository(clients.cluster(request.cluster()), source.repository());
+    private SnapshotRestore repository(IndexPlan.Source source) {
+        return new SnapshotRestore(clients.cluster(request.cluster()), source.repository());
     }
 
     private void startReplay(IndexPlan.Rebuild plan) throws ClusterException, InterruptedException {

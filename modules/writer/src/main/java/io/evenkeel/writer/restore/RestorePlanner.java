@@ -40,7 +40,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
                 .forEach(copy -> queued.put(copy.index().name(), copy));
         var repository = request.repository() == null
                 ? null
-                : new SnapshotRepository(clients.cluster(request.cluster()), request.repository());
+                : new SnapshotRestore(clients.cluster(request.cluster()), request.repository());
         var snapshots = repository == null
                 ? List.<Snapshot>of()
                 : repository.snapshots()
@@ -104,7 +104,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
                 copy, null, topic.id(), topic.starts());
     }
 
-    private IndexPlan snapshotOnly(String index, SnapshotRepository repository, List<Snapshot> snapshots)
+    private IndexPlan snapshotOnly(String index, SnapshotRestore repository, List<Snapshot> snapshots)
             throws ClusterException {
         var existing = repository.find(index).orElse(null);
         var usable = usable(snapshots, List.of(index), existing);
@@ -118,7 +118,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
                 new IndexPlan.Source(repository.name(), snapshot, index));
     }
 
-    private IndexPlan rebuild(QueuedCopy copy, SnapshotRepository repository, List<Snapshot> snapshots)
+    private IndexPlan rebuild(QueuedCopy copy, SnapshotRestore repository, List<Snapshot> snapshots)
             throws ClusterException, InterruptedException {
         String index = copy.index().name();
         var topic = readTopic(copy);
@@ -168,7 +168,7 @@ record RestorePlanner(WriterSettings settings, WriterClients clients, RestoreReq
      * snapshot of its unfinished restore qualifies.
      */
     private static List<Snapshot> usable(List<Snapshot> snapshots, List<String> names,
-            SnapshotRepository.@Nullable Existing existing) {
+            SnapshotRestore.@Nullable Existing existing) {
         return snapshots.stream()
                 .filter(snapshot -> !snapshot.select(names).isEmpty())
                 .filter(snapshot -> existing == null || existing.restoredFrom().equals(snapshot.uuid()))

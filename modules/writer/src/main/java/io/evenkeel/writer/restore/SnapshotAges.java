@@ -71,7 +71,7 @@ public final class SnapshotAges {
             String problem = null;
             for (var repository : cluster.get("/_snapshot").orThrow().properties()) {
                 try {
-                    snapshots.addAll(new SnapshotRepository(cluster, repository.getKey()).snapshots());
+                    snapshots.addAll(new SnapshotRestore(cluster, repository.getKey()).snapshots());
                 } catch (ClusterException unreadable) {
                     problem = "failed to read repository " + repository.getKey() + ": " + unreadable.getMessage();
                 }

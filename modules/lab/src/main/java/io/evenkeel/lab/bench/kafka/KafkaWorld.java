@@ -1,5 +1,6 @@
 package io.evenkeel.lab.bench.kafka;
 
+import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -109,7 +110,13 @@ final class KafkaWorld implements AutoCloseable {
 
     /** Starts a large node whose CPU time is comparable to that of a node in production. */
     URI startOptimizedElasticsearch(String name) {
-        return start(node(name).withHeap(LARGE_HEAP_MB).optimized());
+        var spec = node(name).withHeap(LARGE_HEAP_MB).optimized();
+        return start(hasAllModules() ? spec.withDefaults(Map.of("reindex.remote.allowlist", "127.0.0.1:*")) : spec);
+    }
+
+    /** Whether the system property {@code engine.zip} names a whole OpenSearch 3, which has {@code _reindex}. */
+    static boolean hasAllModules() {
+        return System.getProperty("engine.zip") != null;
     }
 
     private static ElasticsearchNodeSpec node(String name) {
@@ -118,7 +125,8 @@ final class KafkaWorld implements AutoCloseable {
 
     private URI start(ElasticsearchNodeSpec spec) {
         if (distribution == null) {
-            distribution = ElasticsearchDistribution.unpack(directory);
+            distribution = ElasticsearchDistribution.unpack(directory,
+                    hasAllModules() ? Engine.OPENSEARCH_3 : Engine.ELASTICSEARCH_9, List.of());
         }
         var node = new ElasticsearchNode(spec, distribution, processes);
         node.start();

@@ -1,41 +1,54 @@
 package io.evenkeel.lab.bench.kafka;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import io.evenkeel.core.text.Counts;
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.Deadline;
-import io.evenkeel.events.json.Json;
+import java.util.ArrayList;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
-import io.evenkeel.lab.bench.Figure;
-import io.evenkeel.lab.bench.Goal;
-import io.evenkeel.replication.cluster.ConcurrencyLimits;
-import io.evenkeel.replication.rules.Registry;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import io.evenkeel.testkit.process.ChildProcess;
-import java.io.File;
-import java.io.IOException;
-import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import io.evenkeel.lab.bench.Figure;
+import java.io.File;
+import java.nio.file.Files;
+import io.evenkeel.lab.bench.Goal;
+import java.io.IOException;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.events.json.Json;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.FutureTask;
-import java.util.stream.IntStream;
+import java.util.Map;
+import java.nio.file.Path;
 import java.util.stream.Stream;
+import java.net.URI;
+import static java.util.Objects.requireNonNull;
+import static io.evenkeel.lab.bench.kafka.ReplicationWorld.awaitSuccess;
+import static io.evenkeel.lab.bench.kafka.ReplicationWorld.get;
+import io.evenkeel.lab.bench.kafka.ReplicationWorld.Cost;
 
 /**
- * Measures replication, each figure beside its reference from the same run: an initial sync from far away, the cost and
- * the lag of following a large shard, a rewind, and the cost of idle indices.
+ * Measures the first copy of an index with each tool, in one run. Each time includes the start of the tool, and ends
+ * when the copy is searchable. It leaves out {@code _reindex} and elasticdump if they are not installed.
  */
 public final class ReplicationBench implements Bench {
 
-    private static final List<String> HEAP = List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError");
-    private static final Duration ROUND_TRIP = Duration.ofMillis(70);
-    private static final Duration LIMIT = Duration.ofMinutes(30);
+    private static final String REPOSITORY = "/_snapshot/seeds";
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /** A way to copy an index. */
+    private enum Tool {
+        BY_DOCUMENTS("Evenkeel by documents"),
+        FROM_AFAR("Evenkeel by documents, 70 ms from the source"),
+        REINDEX("_reindex from remote"),
+        ELASTICDUMP("elasticdump"),
+        SEEDED("Evenkeel through a repository, limits raised"),
+        BARE("a bare snapshot and restore, limits raised"),
+        SEEDED_LIMITED("Evenkeel through a repository, default limits"),
+        BARE_LIMITED("a bare snapshot and restore, default limits");
+
+        private final String label;
+
+        Tool(String label) {
+            this.label = label;
+        }
+    }
 
     @Override
     public String name() {
@@ -45,258 +58,165 @@ public final class ReplicationBench implements Bench {
     @Override
     public List<Figure> measure(BenchOptions options) throws Exception {
         try (var world = KafkaWorld.start(options)) {
-            options.log("starting two clusters");
-            var run = new Run(world, options, world.startOptimizedElasticsearch("source"),
-                    world.startOptimizedElasticsearch("target"), Duration.ofSeconds(options.quick() ? 10 : 60));
-            return Stream
-                    .of(run.measureDistance(new BenchIndex("articles", 8, options.quick() ? 10_000 : 300_000, 140)),
-                            run.measureLargeShard(
-                                    new BenchIndex("products", 1, options.quick() ? 20_000 : 8_000_000, 2)),
-                            run.measureIdleIndices(options.quick() ? 20 : 500))
-                    .flatMap(List::stream)
-                    .toList();
-        }
-    }
-
-    /** @param cpuSeconds of the process, until shortly before its end */
-    private record Timing(double seconds, double cpuSeconds) {}
-
-    /** In documents. */
-    private record Rate(double perSecond, double perCpuSecond) {}
-
-    private record Run(KafkaWorld world, BenchOptions options, URI source, URI target, Duration length) {
-
-        List<Figure> measureDistance(BenchIndex index) throws Exception {
-            options.log("writing documents of 1 KB");
-            index.load(source);
-            // Both clusters are slow until they have compiled the code of a sync.
-            var _ = measureSync(index, source);
-            options.log("an initial sync, near and far");
-            var near = measureSync(index, source);
-            try (var relay = new DelayRelay(source, ROUND_TRIP)) {
-                double nearRate = near.perSecond();
-                double farRate = measureSync(index, relay.url()).perSecond();
-                var figures = new ArrayList<>(List.of(
-                        Figure.beside("initial sync of 1 KB documents, 70 ms from the source, beside no delay",
-                                "documents/s", farRate, nearRate, new Goal(Goal.Bound.AT_LEAST, 0.8 * nearRate)),
-                        Figure.of("the rate at which one core of replicate would be the limit", "documents/s",
-                                near.perCpuSecond())));
-                if (isInstalled("elasticdump")) {
-                    double dumped = measureElasticdump(index, relay.url());
-                    figures.add(Figure.beside("the same sync, beside elasticdump at that distance", "documents/s",
-                            farRate, dumped, new Goal(Goal.Bound.AT_LEAST, 2 * dumped)));
-                }
-                return figures;
-            } finally {
-                index.delete(source);
-            }
-        }
-
-        private static boolean isInstalled(String program) {
-            return Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                    .anyMatch(directory -> Files.isExecutable(Path.of(directory, program)));
-        }
-
-        private Rate measureSync(BenchIndex index, URI from) throws IOException {
-            var rate = measureSecondHalf(index, replicate(from, target, index.name(), "--once"));
-            Indices.call(target, "DELETE", "/" + Registry.INDEX, "");
-            return rate;
-        }
-
-        private double measureElasticdump(BenchIndex index, URI from) throws IOException {
-            options.log("elasticdump");
-            index.create(target);
-            return measureSecondHalf(index,
-                    world.program("elasticdump",
-                            List.of("elasticdump", "--input=" + from + "/" + index.name(),
-                                    "--output=" + target + "/" + index.name(), "--limit=" + BenchIndex.BULK,
-                                    "--throttleInterval=0", "--noRefresh", "--quiet")))
-                    .perSecond();
-        }
-
-        /** The first half of the documents warms the process up. Afterwards it deletes the copy. */
-        private Rate measureSecondHalf(BenchIndex index, ChildProcess process) throws IOException {
-            long written = 0;
-            while (written < index.documents() / 2 && !process.await(Duration.ofMillis(250))) {
-                written = Json.tree(Indices.send(target, "GET", "/" + index.name() + "/_stats/indexing", "").body())
-                        .at("/_all/primaries/indexing/index_total")
-                        .asLong();
-            }
-            var timing = awaitSuccess(process, readCpu(process).orElse(Duration.ZERO));
-            requireEqualCounts(index);
-            index.delete(target);
-            long measured = index.documents() - written;
-            return new Rate(measured / timing.seconds(), measured / timing.cpuSeconds());
-        }
-
-        private void requireEqualCounts(BenchIndex index) {
-            if (index.count(source) != index.count(target)) {
-                throw new IllegalStateException("the clusters have different numbers of documents in " + index.name());
-            }
-        }
-
-        private ChildProcess replicate(URI from, URI to, String pattern, String... more) {
-            return world.evenkeel("replicate-" + System.nanoTime(), HEAP, Stream
-                    .concat(Stream.of("replicate", from.toString(), to.toString(), "--index", pattern), Stream.of(more))
-                    .toList());
-        }
-
-        private static Optional<Duration> readCpu(ChildProcess process) {
-            return ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration());
-        }
-
-        private static Timing awaitSuccess(ChildProcess process) throws IOException {
-            return awaitSuccess(process, Duration.ZERO);
-        }
-
-        /** Measures from now until the process has succeeded. */
-        private static Timing awaitSuccess(ChildProcess process, Duration cpuSoFar) throws IOException {
-            long began = System.nanoTime();
-            var limit = Deadline.after(LIMIT);
-            var cpu = cpuSoFar;
-            while (!process.await(Duration.ofMillis(100)) && !limit.hasPassed()) {
-                cpu = readCpu(process).orElse(cpu);
-            }
-            if (process.isAlive() || process.onExit().join() != 0) {
-                throw new IllegalStateException(process.name() + " has failed: " + Files.readString(process.log()));
-            }
-            return new Timing(secondsSince(began), cpu.minus(cpuSoFar).toMillis() / 1e3);
-        }
-
-        List<Figure> measureLargeShard(BenchIndex index) throws Exception {
-            options.log("writing " + Counts.exact(index.documents(), "document") + " into one shard");
-            index.load(source);
-            var load = new SteadyLoad(index, source);
-            options.log("the load without replication");
-            index.setRefreshInterval(source, "1s");
-            load.run(length, _ -> {});
-            double reference = measureSourceCpu(() -> load.run(length, _ -> {}));
-            index.setRefreshInterval(source, "30s");
-            options.log("their initial sync");
-            double sync = awaitSuccess(replicate(source, target, index.name(), "--once")).seconds();
-            var figures = new ArrayList<>(List.of(Figure.of("initial sync of one shard of small documents",
-                    "documents/s", index.documents() / sync)));
-            figures.addAll(measureFollowing(index, load, reference));
-            figures.add(Figure.beside("a rewind after 900 updates and 100 deletes, beside that sync", "s",
-                    measureRewind(index, load), sync, Goal.atMost(sync / 4)));
-            Stream.of(source, target).forEach(index::delete);
-            return figures;
-        }
-
-        private double measureRewind(BenchIndex index, SteadyLoad load) throws IOException {
-            options.log("a rewind");
-            var _ = awaitSuccess(replicate(source, target, index.name(), "--once"));
-            long documents = index.count(target);
-            load.write(900, 100, _ -> {});
-            var command = Stream.of(List.of(options.evenkeel().getFirst()), HEAP,
-                    List.of("-cp", System.getProperty("java.class.path"), RewindMain.class.getName(), target.toString(),
-                            source.toString(), index.name()));
-            double seconds = awaitSuccess(world.program("rewind", command.flatMap(List::stream).toList())).seconds()
-                    + awaitSuccess(replicate(target, source, index.name(), "--once")).seconds();
-            if (index.count(source) != documents) {
-                throw new IllegalStateException("the rewind has not undone the deletes");
-            }
-            return seconds;
-        }
-
-        private static void awaitCaughtUp(ChildProcess replicator) throws IOException, InterruptedException {
-            while (Files.readAllLines(replicator.log()).stream().noneMatch(Run::reportsCaughtUp)) {
-                KafkaWorld.requireAlive(replicator);
-                Thread.sleep(200);
-            }
-        }
-
-        /** The log has one status per line as JSON, between the lines of progress. */
-        private static boolean reportsCaughtUp(String line) {
-            var indices = Json.tree(line).path("indices");
-            return !indices.isEmpty()
-                    && indices.valueStream().allMatch(index -> index.path("state").asText().equals("FOLLOWING"));
-        }
-
-        private List<Figure> measureFollowing(BenchIndex index, SteadyLoad load, double reference) throws Exception {
-            options.log("the load with replication");
-            var replicator = replicate(source, target, index.name(), "--output", "json");
-            awaitCaughtUp(replicator);
-            load.run(length, _ -> {});
-            var pending = new ConcurrentLinkedQueue<SteadyLoad.Change>();
-            var application = new FutureTask<>(() -> measureSourceCpu(() -> load.run(length, pending::add)));
-            Thread.ofPlatform().daemon().start(application);
-            var writes = new ArrayList<Double>();
-            var deletes = new ArrayList<Double>();
-            while (!application.isDone() || !pending.isEmpty()) {
-                KafkaWorld.requireAlive(replicator);
-                Thread.sleep(100);
-                for (var change : load.findArrived(target, List.copyOf(pending))) {
-                    (change.price() == null ? deletes : writes).add(secondsSince(change.acknowledgedAt()));
-                    pending.remove(change);
+            var pair = ReplicationWorld.start(world, options);
+            var warmUp = new Run(pair, new BenchIndex("warm-up", 8, options.quick() ? 10_000 : 110_000, 140));
+            options.log("warming up with each tool");
+            warmUp.index().load(pair.source());
+            var tools = Stream.of(Tool.values()).filter(warmUp::isAvailable).toList();
+            for (var tool : tools) {
+                if (!EnumSet.of(Tool.FROM_AFAR, Tool.SEEDED_LIMITED, Tool.BARE_LIMITED).contains(tool)) {
+                    var _ = warmUp.measure(tool);
                 }
             }
-            double cpu = application.get();
-            replicator.stop(Duration.ofSeconds(15));
-            return List.of(
-                    Figure.beside("CPU of the source at 200 updates and 2 deletes/s, beside refresh_interval 1s alone",
-                            "% of a core", cpu, reference, Goal.atMost(2 * reference)),
-                    Figure.of("99 % of those writes arrive within", "s", percentile99(writes), Goal.atMost(2)),
-                    Figure.of("99 % of those deletes arrive within", "s", percentile99(deletes), Goal.atMost(5)));
-        }
-
-        List<Figure> measureIdleIndices(int count) throws Exception {
-            options.log("creating idle indices");
-            Stream.of(source, target)
-                    .forEach(cluster -> Indices.call(cluster, "PUT", "/_cluster/settings",
-                            "{\"persistent\": {\"cluster.max_shards_per_node\": 3000}}"));
-            IntStream.range(0, count)
-                    .forEach(number -> Indices.call(source, "PUT", "/idle-" + number + "/_doc/1", "{\"price\": 1}"));
-            var replicator = replicate(source, target, "idle-*", "--output", "json");
-            awaitCaughtUp(replicator);
-            options.log("measuring them");
-            // Otherwise each shard flushes by itself after five idle minutes, which counts as a refresh.
-            Indices.call(source, "POST", "/idle-*/_flush", "");
-            Thread.sleep(length);
-            var process = ProcessHandle.of(replicator.pid()).orElseThrow();
-            var ownBefore = process.info().totalCpuDuration().orElseThrow();
-            long requestsBefore = countSearchesAndRefreshes();
-            double busy = measureSourceCpu(() -> Thread.sleep(length));
-            long requests = countSearchesAndRefreshes() - requestsBefore;
-            double own = 100.0 * process.info().totalCpuDuration().orElseThrow().minus(ownBefore).toMillis()
-                    / length.toMillis();
-            replicator.stop(Duration.ofSeconds(15));
-            String what = count + " idle indices: ";
-            return List.of(
-                    Figure.of(what + "searches and refreshes in the source", "requests", (double) requests,
-                            Goal.atMost(0)),
-                    Figure.of(what + "CPU of replicate", "% of a core", own),
-                    Figure.beside(what + "CPU of the source, beside that without it", "% of a core", busy,
-                            measureSourceCpu(() -> Thread.sleep(length))));
-        }
-
-        private long countSearchesAndRefreshes() {
-            var total = get(source, "/idle-*/_stats/search,refresh?level=cluster").at("/_all/total");
-            return total.at("/search/query_total").asLong() + total.at("/refresh/external_total").asLong();
-        }
-
-        /** In percent of a core, while this work runs. */
-        private double measureSourceCpu(ConcurrencyLimits.Work work) throws ClusterException, InterruptedException {
-            long began = System.nanoTime();
-            long before = readSourceCpuMillis();
-            work.run();
-            return (readSourceCpuMillis() - before) / 10.0 / secondsSince(began);
-        }
-
-        private long readSourceCpuMillis() {
-            return get(source, "/_nodes/stats/process").findPath("total_in_millis").asLong();
+            var run = options.quick() ? warmUp : new Run(pair, new BenchIndex("articles", 8, 1_050_000, 140));
+            if (!options.quick()) {
+                options.log("writing documents of 1 KB");
+                warmUp.index().delete(pair.source());
+                run.index().load(pair.source());
+            }
+            run.awaitMerges();
+            var costs = new EnumMap<Tool, Cost>(Tool.class);
+            for (var tool : tools) {
+                options.log(tool.label);
+                costs.put(tool, run.measure(tool));
+            }
+            return report(run, costs);
         }
     }
 
-    private static JsonNode get(URI cluster, String path) {
-        return Json.tree(Indices.call(cluster, "GET", path, ""));
+    private static List<Figure> report(Run run, Map<Tool, Cost> costs) {
+        var figures =
+                new ArrayList<>(List.of(Figure.of("the index on disk", "MiB", run.readBytes() / (1024.0 * 1024))));
+        costs.forEach((tool,
+                cost) -> figures.addAll(List.of(Figure.of(tool.label, "s", cost.seconds()),
+                        Figure.of("  CPU of the source", "s", cost.source()),
+                        Figure.of("  CPU of the target", "s", cost.target()),
+                        Figure.of("  CPU of the tool", "s", cost.tool()))));
+        var seeded = requireNonNull(costs.get(Tool.SEEDED));
+        var reindex = costs.get(Tool.REINDEX);
+        if (reindex != null) {
+            figures.add(atMost("through a repository, beside _reindex", seeded.seconds(), reindex.seconds(), 0.2));
+            figures.add(atMost("its CPU, beside that of _reindex", seeded.cpu(), reindex.cpu(), 0.1));
+            figures.add(atMost("by documents, beside _reindex", requireNonNull(costs.get(Tool.BY_DOCUMENTS)).seconds(),
+                    reindex.seconds(), 1.25));
+        }
+        figures.add(atMost("with the default limits, beside a bare snapshot and restore",
+                requireNonNull(costs.get(Tool.SEEDED_LIMITED)).seconds(),
+                requireNonNull(costs.get(Tool.BARE_LIMITED)).seconds(), 1.25));
+        return figures;
     }
 
-    private static double percentile99(List<Double> values) {
-        return values.stream().sorted().toList().get(Math.ceilDiv(99 * values.size(), 100) - 1);
+    private static Figure atMost(String what, double seconds, double reference, double factor) {
+        return Figure.beside(what, "s", seconds, reference, Goal.atMost(factor * reference));
     }
 
-    private static double secondsSince(long nanos) {
-        return (System.nanoTime() - nanos) / 1e9;
+    private record Run(ReplicationWorld pair, BenchIndex index) {
+
+        boolean isAvailable(Tool tool) {
+            if (tool == Tool.REINDEX) {
+                return KafkaWorld.hasAllModules();
+            }
+            return tool != Tool.ELASTICDUMP || Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                    .anyMatch(directory -> Files.isExecutable(Path.of(directory, "elasticdump")));
+        }
+
+        long readBytes() {
+            return get(pair.source(), "/" + index.name() + "/_stats/store").at("/_all/primaries/store/size_in_bytes")
+                    .asLong();
+        }
+
+        /** The first tool must not pay for the merges of the load. */
+        void awaitMerges() throws InterruptedException {
+            var _ = index.count(pair.source());
+            Indices.call(pair.source(), "POST", "/" + index.name() + "/_flush", "");
+            while (get(pair.source(), "/_stats/merge").at("/_all/total/merges/current").asInt() > 0) {
+                Thread.sleep(POLL);
+            }
+        }
+
+        /** Copies the index, checks the copy, and deletes it. */
+        Cost measure(Tool tool) throws IOException, InterruptedException {
+            setLimits(tool == Tool.SEEDED_LIMITED || tool == Tool.BARE_LIMITED);
+            var cost = pair.measure(() -> {
+                double cpu = copy(tool);
+                if (index.count(pair.target()) != index.documents()) {
+                    throw new IllegalStateException(tool.label + " has not copied all documents");
+                }
+                return cpu;
+            });
+            ReplicationWorld.delete(pair.target(), index.name());
+            // Otherwise the next snapshot would upload nothing.
+            Indices.call(pair.source(), "DELETE", REPOSITORY + "/*", "");
+            return cost;
+        }
+
+        private void setLimits(boolean isDefault) {
+            String repository = "{\"type\": \"fs\", \"settings\": {\"location\": \"seeds\"%s}}";
+            Indices.call(pair.source(), "PUT", REPOSITORY,
+                    repository.formatted(isDefault ? "" : ", \"max_snapshot_bytes_per_sec\": \"2gb\""));
+            Indices.call(pair.target(), "PUT", REPOSITORY, repository.formatted(", \"readonly\": true"));
+            Indices.call(pair.target(), "PUT", "/_cluster/settings",
+                    "{\"persistent\": {\"indices.recovery.max_bytes_per_sec\": %s}}"
+                            .formatted(isDefault ? "null" : "\"2gb\""));
+        }
+
+        private double copy(Tool tool) throws IOException, InterruptedException {
+            return switch (tool) {
+                case BY_DOCUMENTS -> replicate(pair.source());
+                case FROM_AFAR -> {
+                    try (var relay = new DelayRelay(pair.source(), ReplicationWorld.ROUND_TRIP)) {
+                        yield replicate(relay.url());
+                    }
+                }
+                case SEEDED, SEEDED_LIMITED -> replicate(pair.source(), "--snapshot-repository", "seeds");
+                case REINDEX -> reindex();
+                case ELASTICDUMP -> dump();
+                case BARE, BARE_LIMITED -> snapshotAndRestore();
+            };
+        }
+
+        private double replicate(URI from, String... more) throws IOException {
+            return awaitSuccess(pair.evenkeel("replicate", from, pair.target(), index.name(),
+                    Stream.concat(Stream.of("--once"), Stream.of(more)).toArray(String[]::new)));
+        }
+
+        private double reindex() throws InterruptedException {
+            index.create(pair.target());
+            String task = Json
+                    .tree(Indices
+                            .call(pair.target(), "POST", "/_reindex?wait_for_completion=false",
+                                    """
+                                            {"source": {"remote": {"host": "%s"}, "index": "%s", "size": %d}, "dest": {"index": "%2$s"}}"""
+                                            .formatted(pair.source(), index.name(), BenchIndex.BULK)))
+                    .path("task")
+                    .asText();
+            while (!get(pair.target(), "/_tasks/" + task).path("completed").asBoolean()) {
+                Thread.sleep(POLL.multipliedBy(5));
+            }
+            return 0;
+        }
+
+        private double dump() throws IOException {
+            index.create(pair.target());
+            return awaitSuccess(pair.world()
+                    .program("elasticdump",
+                            List.of("elasticdump", "--input=" + pair.source() + "/" + index.name(),
+                                    "--output=" + pair.target() + "/" + index.name(), "--limit=" + BenchIndex.BULK,
+                                    "--throttleInterval=0", "--noRefresh", "--quiet")));
+        }
+
+        private double snapshotAndRestore() throws InterruptedException {
+            String body = "{\"indices\": \"" + index.name() + "\", \"include_global_state\": false}";
+            Indices.call(pair.source(), "PUT", REPOSITORY + "/bare", body);
+            while (get(pair.source(), REPOSITORY + "/bare").findPath("state").asText().equals("IN_PROGRESS")) {
+                Thread.sleep(POLL);
+            }
+            Indices.call(pair.target(), "POST", REPOSITORY + "/bare/_restore", body);
+            while (get(pair.target(), "/_cluster/health/" + index.name()).path("active_primary_shards").asInt() < index
+                    .shards()) {
+                Thread.sleep(POLL);
+            }
+            return 0;
+        }
     }
 }

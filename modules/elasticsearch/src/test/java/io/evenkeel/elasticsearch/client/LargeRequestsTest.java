@@ -1,4 +1,4 @@
-package io.evenkeel.replication.cluster;
+package io.evenkeel.elasticsearch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

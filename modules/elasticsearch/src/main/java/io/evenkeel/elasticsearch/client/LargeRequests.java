@@ -1,29 +1,25 @@
-package io.evenkeel.replication.cluster;
+package io.evenkeel.elasticsearch.client;
 
+import io.evenkeel.elasticsearch.ClusterCall;
 import io.evenkeel.elasticsearch.ClusterException;
 import java.util.concurrent.Semaphore;
 
 /**
  * Limits the bytes of the large requests and responses that one cluster handles at a time. A document cannot be split,
- * so each shard that is copied could otherwise hold one of 32 MiB in the heap of the same node. Ordinary batches never
- * wait, because {@link ConcurrencyLimits} already bounds them. Thread-safe.
+ * so each shard that is copied or compared could otherwise hold one of 32 MiB in the heap of the same node. Ordinary
+ * batches never wait, because their callers bound their number. Thread-safe.
  */
-final class LargeRequests {
+public final class LargeRequests {
 
     /** Twice the size that a batch aims at. */
     private static final int LARGEST_ORDINARY = 4 << 20;
     /** The size of the largest document that replication can read. */
     private static final int MAX_BYTES = 32 << 20;
 
-    @FunctionalInterface
-    interface Request<T> {
-        T send() throws ClusterException;
-    }
-
     private final Semaphore free = new Semaphore(MAX_BYTES, true);
 
     /** Sends a request, after waiting for its turn if the request or its response has many bytes. */
-    <T> T send(long bytes, Request<T> request) throws ClusterException {
+    public <T> T send(long bytes, ClusterCall<T> request) throws ClusterException {
         if (bytes <= LARGEST_ORDINARY) {
             return request.send();
         }

@@ -1,5 +1,6 @@
 package io.evenkeel.writer.restore;
 
+import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.text.UrlText;
@@ -15,8 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A snapshot repository that is registered in the cluster to restore. */
-record SnapshotRepository(ClusterClient cluster, String name) {
+/**
+ * Restores indices from the snapshots that users have taken.
+ *
+ * @param name the name of the repository in the cluster to restore
+ */
+record SnapshotRestore(ClusterClient cluster, String name) {
 
     /**
      * The setting that marks an index as an unfinished restore from the moment it is created. Elasticsearch rejects
@@ -34,10 +39,8 @@ record SnapshotRepository(ClusterClient cluster, String name) {
 
     /** Returns the snapshots, newest first. Partial and failed snapshots are omitted. */
     List<Snapshot> snapshots() throws ClusterException {
-        return cluster.get("/_snapshot/" + UrlText.encode(name) + "/_all")
-                .orThrow()
-                .path("snapshots")
-                .valueStream()
+        return repository().list()
+                .stream()
                 .filter(snapshot -> snapshot.path("state").asText().equals("SUCCESS"))
                 .map(snapshot -> new Snapshot(snapshot.path("snapshot").asText(), snapshot.path("uuid").asText(),
                         Instant.ofEpochMilli(snapshot.path("start_time_in_millis").asLong()),
@@ -74,33 +77,26 @@ record SnapshotRepository(ClusterClient cluster, String name) {
         // Check whether the index exists, because a restore in Elasticsearch would overwrite a closed index.
         var existing = find(index);
         if (existing.isEmpty()) {
-            var request =
-                    JsonNodeFactory.instance.objectNode().put("indices", index).put("include_global_state", false);
+            var request = JsonNodeFactory.instance.objectNode();
             if (unblocks) {
                 request.put("ignore_index_settings", "index.blocks.*");
             }
             request.putObject("index_settings").put(MARK, snapshot.uuid());
-            cluster.send("POST",
-                    "/_snapshot/" + UrlText.encode(name) + "/" + UrlText.encode(snapshot.name()) + "/_restore",
-                    request.toString()).orThrow();
+            repository().restore(snapshot.name(), index, request).orThrow();
         } else if (!existing.get().restoredFrom().equals(snapshot.uuid())) {
             throw new WriteFailureException(WriteFailure.Kind.UNSAFE
                     .because("index " + index + " exists, and a restore never overwrites an index"));
         }
         while (!isRestored(index)) {
-            var sizes = cluster.get("/" + UrlText.encode(index) + "/_recovery").orThrow();
-            progress.report(index + ": restoring", sum(sizes, "recovered_in_bytes"),
-                    Math.max(1, sum(sizes, "total_in_bytes")));
+            var download = repository().readDownload(index);
+            progress.report(index + ": restoring", download.doneBytes(), Math.max(1, download.totalBytes()));
             Thread.sleep(POLL);
         }
         progress.report(index + ": restoring", 1, 1);
     }
 
-    private static long sum(JsonNode indices, String field) {
-        return indices.valueStream()
-                .flatMap(index -> index.path("shards").valueStream())
-                .mapToLong(shard -> shard.at("/index/size/" + field).asLong())
-                .sum();
+    private SnapshotRepository repository() {
+        return new SnapshotRepository(cluster, name);
     }
 
     private boolean isRestored(String index) throws ClusterException {

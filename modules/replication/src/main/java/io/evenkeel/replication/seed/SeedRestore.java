@@ -1,0 +1,168 @@
+package io.evenkeel.replication.seed;
+
+import java.util.ArrayList;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterResponse;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.elasticsearch.definition.IndexSettings;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import io.evenkeel.replication.rules.Position;
+import io.evenkeel.replication.cluster.PrimaryShard;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.rules.Seed;
+import io.evenkeel.replication.rules.SeedRules;
+import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
+import java.util.stream.Stream;
+import io.evenkeel.replication.rules.SeedRules.Occupant;
+
+/**
+ * The steps of a seed in the target. They need no source, so a restore that has begun ends as a usable copy even if the
+ * source dies.
+ */
+record SeedRestore(Clusters clusters, String name) {
+
+    /**
+     * The setting that shows from which snapshot replication has restored an index. Elasticsearch rejects unknown
+     * settings, so this is an allocation filter on an attribute that no node has.
+     */
+    private static final String MARK = "routing.allocation.exclude.evenkeel_seed";
+    private static final String BLOCK = "blocks.write";
+    private static final String TIER = "routing.allocation.include._tier_preference";
+
+    /** What a look at the restored index has found. */
+    sealed interface Outcome {}
+
+    record Running() implements Outcome {}
+
+    /** The index is of no use, and nothing has written to it. */
+    record Failed(String reason) implements Outcome {}
+
+    /** Another program has changed the index, so replication must neither follow nor delete it. */
+    record Touched() implements Outcome {}
+
+    /** All positions are stored. */
+    record Complete() implements Outcome {}
+
+    @Nullable
+    Occupant readOccupant() throws ClusterException {
+        var index = clusters.target().state().readCatalog(name).indices().get(name);
+        if (index == null) {
+            return null;
+        }
+        var definition = clusters.target().state().readDefinition(index);
+        return new Occupant(index, definition.value(MARK), index.isOpen() && "true".equals(definition.value(BLOCK)));
+    }
+
+    /** Starts the restore. The index gets the settings that a copy by documents would have, and no aliases. */
+    ClusterResponse start(Seed seed, Definition original) throws ClusterException {
+        var ofSource = clusters.source().ownSettings().find(List.of(name));
+        var wanted = original.forCopy(ofSource, clusters.target().ownSettings().find(List.of(name)), null);
+        var options = JsonNodeFactory.instance.objectNode().put("include_aliases", false);
+        var ignored = options.putArray("ignore_index_settings");
+        Stream.concat(IndexSettings.listLeftBehind().stream(),
+                ofSource.keySet().stream().filter(own -> !IndexSettings.isAnalysis(own)).map(own -> own + "*"))
+                .forEach(pattern -> ignored.add("index." + pattern));
+        var settings = options.putObject("index_settings")
+                .put("index.number_of_replicas", clusters.target().readDefaultReplicas())
+                .put("index.auto_expand_replicas", false)
+                .put("index.translog.durability", "request");
+        if (original.value(TIER) != null) {
+            // Elasticsearch gives this tier to a new index, but not to a restored one.
+            settings.put("index." + TIER, "data_content");
+        }
+        wanted.settings().forEach((setting, value) -> {
+            if (wanted.own().contains(setting)) {
+                settings.set("index." + setting, value);
+            }
+        });
+        settings.put("index." + BLOCK, true).put("index." + MARK, seed.snapshot());
+        return new SnapshotRepository(clusters.target().client(), seed.repository()).restore(seed.snapshot(), name,
+                options);
+    }
+
+    /** Stores the positions if the restore has ended. Storing them again, or in two processes, changes nothing. */
+    Outcome storePositions(Seed seed, Occupant restored) throws ClusterException {
+        var copy = restored.index();
+        var inactive = clusters.target().state().readInactivePrimaries(name);
+        if (!inactive.isEmpty()) {
+            return findFailure(inactive).orElse(new Running());
+        }
+        var noted = seed.noted();
+        var end = seed.end();
+        if (noted == null || end == null || copy.shards() != noted.size()) {
+            return new Failed("the restored index is not the one that was noted");
+        }
+        var stats = clusters.target().readStats(copy);
+        var positions = new ArrayList<Position>();
+        for (int number = 0; number < copy.shards(); number++) {
+            var shard = new PrimaryShard(clusters.target(), copy, number, stats.get(number));
+            // A restore raises the primary term, so this finds a write from a moment without the block.
+            if (shard.hasNewerWrite(Long.MAX_VALUE, noted.get(number).term())) {
+                return new Touched();
+            }
+            long highest = shard.stats().maxSeqNo();
+            if (highest < noted.get(number).checkpoint() || highest > end.get(number)) {
+                return new Failed("shard " + number + " of the restored index is not the one that was noted");
+            }
+            positions.add(Position.seeded(noted.get(number), shard.stats(), shard.count()));
+        }
+        var now = readOccupant();
+        if (now == null || !now.isBlocked() || !now.index().uuid().equals(copy.uuid())) {
+            return new Touched();
+        }
+        for (int number = 0; number < copy.shards(); number++) {
+            var _ = clusters.store().writePosition(copy.uuid(), number, positions.get(number), null);
+        }
+        return new Complete();
+    }
+
+    /** The engines retry the download of a shard several times, and then leave the shard unassigned. */
+    private static Optional<Outcome> findFailure(List<JsonNode> inactive) {
+        for (var shard : inactive) {
+            var info = shard.path("unassigned_info");
+            if (shard.path("state").asText().equals("UNASSIGNED")
+                    && info.path("allocation_status").asText().matches("deciders_no|no_valid_shard_copy")) {
+                return Optional.of(new Failed("shard " + shard.path("shard").asText() + " was not restored: "
+                        + info.path("details").asText("no node accepts it").lines().findFirst().orElse("")));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Makes the restored index a regular copy. From here on, its positions reveal any foreign write. */
+    void handOver(Seed seed, @Nullable Occupant occupant) throws ClusterException {
+        if (occupant == null || !occupant.index().uuid().equals(seed.copyUuid())) {
+            return;
+        }
+        // Both settings go in one request. A block without the mark is therefore not the one of this seed.
+        if (seed.has(occupant.mark())) {
+            var changes = JsonNodeFactory.instance.objectNode().putNull("index." + BLOCK).putNull("index." + MARK);
+            clusters.target()
+                    .client()
+                    .send("PUT", ReplicatedCluster.path(name) + "/_settings", changes.toString())
+                    .orThrow();
+        }
+        clusters.store().update(registry -> {
+            var link = registry.links().get(name);
+            return link != null && SeedRules.awaitsCopy(seed, link)
+                    ? registry.replaceLink(name, link, link.withCopy(occupant.index()))
+                    : registry;
+        });
+    }
+
+    /** Deleting an index cannot be conditional, so this checks right before that the index is unchanged. */
+    void delete(Occupant restored) throws ClusterException {
+        clusters.store().deletePositions(restored.index());
+        if (restored.equals(readOccupant())) {
+            var response = clusters.target().client().send("DELETE", ReplicatedCluster.path(name), "");
+            if (!response.isIndexNotFound()) {
+                response.orThrow();
+            }
+        }
+    }
+}
