@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,8 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
      * each state every 10 s, so an older state means that DECISION or Kafka is down.
      */
     public static final Duration MAX_AGE = Duration.ofSeconds(25);
+
+    private static final Pattern NUMBER = Pattern.compile("\\d[\\d,]*");
 
     public ServiceStatus {
         fallbackAliases = List.copyOf(fallbackAliases);
@@ -96,7 +99,7 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
      * that alone is no reason to publish a state.
      */
     public boolean differsOnlyInNumbers(ServiceStatus other) {
-        return withoutNumbers().equals(other.withoutNumbers());
+        return equals(other) || withoutNumbers().equals(other.withoutNumbers());
     }
 
     private ServiceStatus withoutNumbers() {
@@ -116,7 +119,7 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
     }
 
     private static String withoutNumbers(String text) {
-        return text.replaceAll("\\d[\\d,]*", "");
+        return NUMBER.matcher(text).replaceAll("");
     }
 
     /** Returns whether Route 53 should look the same in both states. What the gates have found does not affect it. */
