@@ -67,8 +67,6 @@ class ArchitectureTest {
     @ArchTest
     static final ArchRule RULES_ARE_NOT_PUNCTUATED = noClasses().that()
             .resideInAPackage("io.evenkeel.topology..")
-            .and()
-            .doNotHaveSimpleName("EarlyCommits")
             .should()
             .dependOnClassesThat()
             .haveFullyQualifiedName("org.apache.kafka.streams.processor.Punctuator")

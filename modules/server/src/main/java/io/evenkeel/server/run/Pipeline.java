@@ -384,7 +384,7 @@ public final class Pipeline implements AutoCloseable {
         var settings = new StreamsSettings(topics.prefix() + application.name(), streamsDirectory().toString(),
                 config.kafka().replicationFactor(), config.kafka().clientSettings(), topics.deadLetters(), meters);
         if (config.standalone().isPresent()) {
-            settings = settings.withFewRequests();
+            settings = settings.withFewRequests(application.standaloneCommitInterval());
         }
         var runner = new StreamsRunner(application.topology(), settings, error -> {
             if (!topicCheck.findsOutdated()) {

@@ -38,13 +38,11 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
     static final String STORE = "alert-state";
 
     private final Rules rules;
-    private final EarlyCommits commits;
     private KeyValueStore<String, byte[]> store;
     private AlertState state = new AlertState(Partitioning.SPREAD::forCluster);
 
-    private AlertProcessor(Rules rules, EarlyCommits commits) {
+    private AlertProcessor(Rules rules) {
         this.rules = rules;
-        this.commits = commits;
     }
 
     /** The function that applies one input, normally {@link AlertRules#apply}. */
@@ -52,10 +50,10 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
         List<Alert> apply(AlertState state, AlertInput input, Instant now);
     }
 
-    record Supplier(Rules rules, EarlyCommits commits) implements ProcessorSupplier<String, Object, String, Object> {
+    record Supplier(Rules rules) implements ProcessorSupplier<String, Object, String, Object> {
         @Override
         public Processor<String, Object, String, Object> get() {
-            return new AlertProcessor(rules, commits);
+            return new AlertProcessor(rules);
         }
 
         @Override
@@ -114,7 +112,7 @@ final class AlertProcessor extends ContextualProcessor<String, Object, String, O
             notify(record.key(), new NotificationInput.Shared(shared), now);
         }
         if (!alerts.isEmpty()) {
-            commits.afterOutput(context());
+            EarlyCommits.ofThisThread().afterOutput(context());
         }
     }
 

@@ -6,7 +6,6 @@ import io.evenkeel.core.notification.NotificationPolicy;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.Sinks;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.decode.DecodeProcessor;
 import io.evenkeel.topology.position.PositionedSource;
 import java.util.List;
@@ -48,12 +47,12 @@ public record AlertTopology(Topics topics, EventSerdes serdes, NotificationPolic
         source.addTo(topology, topics, serdes, DECODE);
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, ALERT, Optional.empty()).supplier(),
                 source.output());
-        var commits = new EarlyCommits();
-        topology.addProcessor(ALERT, new AlertProcessor.Supplier(
-                (state, input, now) -> AlertRules.apply(state, forAlerts, input, now), commits), DECODE);
+        topology.addProcessor(ALERT,
+                new AlertProcessor.Supplier((state, input, now) -> AlertRules.apply(state, forAlerts, input, now)),
+                DECODE);
         source.connect(topology);
         Sinks.events(topology, ALERTS, topics.alerts(), serdes, ALERT);
-        topology.addProcessor(NOTIFICATION, new NotificationProcessor.Supplier(policy, commits), ALERT);
+        topology.addProcessor(NOTIFICATION, new NotificationProcessor.Supplier(policy), ALERT);
         Sinks.events(topology, NOTIFICATIONS, topics.notifications(), serdes, NOTIFICATION);
         return topology;
     }

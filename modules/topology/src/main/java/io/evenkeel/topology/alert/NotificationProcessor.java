@@ -28,20 +28,17 @@ final class NotificationProcessor extends ContextualProcessor<String, Notificati
     private static final String STORE = "notification-state";
 
     private final NotificationPolicy policy;
-    private final EarlyCommits commits;
     private KeyValueStore<String, byte[]> store;
     private NotificationState state = new NotificationState();
 
-    private NotificationProcessor(NotificationPolicy policy, EarlyCommits commits) {
+    private NotificationProcessor(NotificationPolicy policy) {
         this.policy = policy;
-        this.commits = commits;
     }
 
-    record Supplier(NotificationPolicy policy, EarlyCommits commits)
-            implements ProcessorSupplier<String, NotificationInput, String, Object> {
+    record Supplier(NotificationPolicy policy) implements ProcessorSupplier<String, NotificationInput, String, Object> {
         @Override
         public Processor<String, NotificationInput, String, Object> get() {
-            return new NotificationProcessor(policy, commits);
+            return new NotificationProcessor(policy);
         }
 
         @Override
@@ -72,7 +69,7 @@ final class NotificationProcessor extends ContextualProcessor<String, Notificati
             context().forward(new Record<>(Keys.of(notification), notification, record.timestamp()));
         }
         if (!notifications.isEmpty()) {
-            commits.afterOutput(context());
+            EarlyCommits.ofThisThread().afterOutput(context());
         }
     }
 }

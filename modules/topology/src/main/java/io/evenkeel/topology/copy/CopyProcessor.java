@@ -11,15 +11,13 @@ import org.apache.kafka.streams.processor.api.Record;
  */
 final class CopyProcessor extends ContextualProcessor<byte[], byte[], byte[], byte[]> {
 
-    private final EarlyCommits commits;
     private final TopicSpec<?> progress;
 
     /**
      * @param progress the topic whose records arrive every second and need no early commit, because no process waits
      *     for them
      */
-    CopyProcessor(EarlyCommits commits, TopicSpec<?> progress) {
-        this.commits = commits;
+    CopyProcessor(TopicSpec<?> progress) {
         this.progress = progress;
     }
 
@@ -31,7 +29,7 @@ final class CopyProcessor extends ContextualProcessor<byte[], byte[], byte[], by
         TopicContents.checkSize(bytes.key(), bytes.value(), bytes.headers());
         context().forward(bytes);
         if (!source.topic().equals(progress.name())) {
-            commits.afterOutput(context());
+            EarlyCommits.ofThisThread().afterOutput(context());
         }
     }
 }

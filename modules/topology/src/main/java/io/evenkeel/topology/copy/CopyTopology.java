@@ -2,7 +2,6 @@ package io.evenkeel.topology.copy;
 
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.serde.EventSerdes;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.position.PositionedSource;
 import io.evenkeel.topology.state.StateStores;
 import java.util.List;
@@ -48,9 +47,8 @@ public final class CopyTopology {
         source.addTo(topology, topics, serdes, ADMIT);
         StateStores.inMemory(STORE).forEach(topology::addStateStore);
         source.connect(topology);
-        var commits = new EarlyCommits();
         topology.addProcessor(ADMIT, admission, source.output());
-        topology.addProcessor(COPY, () -> new CopyProcessor(commits, topics.healthProgress()), ADMIT);
+        topology.addProcessor(COPY, () -> new CopyProcessor(topics.healthProgress()), ADMIT);
         topology.addSink(INPUTS, topics.decisionInputs().name(), new ByteArraySerializer(), new ByteArraySerializer(),
                 (String _, byte[] _, byte[] _, int _) -> Optional.of(Set.of(0)), COPY);
     }

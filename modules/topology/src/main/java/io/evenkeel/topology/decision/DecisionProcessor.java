@@ -42,23 +42,20 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
     private static final Duration REPEAT_EVERY = Duration.ofSeconds(10);
 
     private final PolicyInForce policies;
-    private final EarlyCommits commits;
     private final Map<ServiceId, ServiceStatus> published = new HashMap<>();
     private KeyValueStore<String, byte[]> store;
     private DecisionState state = new DecisionState(Partitioning.SPREAD::forCluster);
 
     private @Nullable Instant repeatAt;
 
-    private DecisionProcessor(PolicySource policies, EarlyCommits commits) {
+    private DecisionProcessor(PolicySource policies) {
         this.policies = new PolicyInForce(policies);
-        this.commits = commits;
     }
 
-    record Supplier(PolicySource policies, EarlyCommits commits)
-            implements ProcessorSupplier<String, Object, String, Object> {
+    record Supplier(PolicySource policies) implements ProcessorSupplier<String, Object, String, Object> {
         @Override
         public Processor<String, Object, String, Object> get() {
-            return new DecisionProcessor(policies, commits);
+            return new DecisionProcessor(policies);
         }
 
         @Override
@@ -109,9 +106,13 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
         boolean any = false;
         for (var service : policies.now().decision().services()) {
             var known = state.services().get(service.id().value());
-            var before = published.get(service.id());
-            if (known != null && (before == null || !before.differsOnlyInNumbers(known.status()))) {
-                published.put(service.id(), known.status());
+            if (known == null) {
+                continue;
+            }
+            // Keep the newest state even if only its numbers have changed. The next inputs then find an equal state,
+            // which is much cheaper to compare.
+            var before = published.put(service.id(), known.status());
+            if (before == null || !before.differsOnlyInNumbers(known.status())) {
                 forward(known.status());
                 any = true;
             }
@@ -143,7 +144,7 @@ final class DecisionProcessor extends ContextualProcessor<String, Object, String
         StoredTables.save(state.tables(), store::put);
         outputs.forEach(this::forward);
         if (publishServiceStates() || !outputs.isEmpty()) {
-            commits.afterOutput(context());
+            EarlyCommits.ofThisThread().afterOutput(context());
         }
     }
 

@@ -3,7 +3,6 @@ package io.evenkeel.topology.decision;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.Sinks;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.copy.CopyTopology;
 import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.decode.DecodeProcessor;
@@ -50,7 +49,7 @@ public record DecisionTopology(Topics topics, EventSerdes serdes, PolicySource p
         source.addTo(topology, topics, serdes, DECODE);
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, DECIDE, Optional.empty()).supplier(),
                 source.output());
-        topology.addProcessor(DECIDE, new DecisionProcessor.Supplier(policies, new EarlyCommits()), DECODE);
+        topology.addProcessor(DECIDE, new DecisionProcessor.Supplier(policies), DECODE);
         source.connect(topology);
         Sinks.events(topology, DECISIONS, topics.decisions(), serdes, DECIDE);
         Sinks.events(topology, REQUESTS, topics.actionRequests(), serdes, DECIDE);

@@ -45,7 +45,6 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
 
     private final PolicyInForce policies;
     private final HealthMeters meters;
-    private final EarlyCommits commits;
     private final SearchGauges gauges;
     private final Map<ClusterId, ClusterStatus> published = new HashMap<>();
     private KeyValueStore<String, byte[]> store;
@@ -53,18 +52,17 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
     private @Nullable Instant progressAt;
     private @Nullable Instant repeatedAt;
 
-    private HealthProcessor(PolicySource policies, HealthMeters meters, EarlyCommits commits) {
+    private HealthProcessor(PolicySource policies, HealthMeters meters) {
         this.policies = new PolicyInForce(policies);
         this.meters = meters;
-        this.commits = commits;
         this.gauges = meters.searches();
     }
 
-    record Supplier(PolicySource policies, HealthMeters meters, EarlyCommits commits)
+    record Supplier(PolicySource policies, HealthMeters meters)
             implements ProcessorSupplier<String, Object, String, Object> {
         @Override
         public Processor<String, Object, String, Object> get() {
-            return new HealthProcessor(policies, meters, commits);
+            return new HealthProcessor(policies, meters);
         }
 
         @Override
@@ -124,7 +122,7 @@ final class HealthProcessor extends ContextualProcessor<String, Object, String, 
             repeatStates();
         }
         if (changes.stream().anyMatch(change -> !change.outputs().isEmpty())) {
-            commits.afterOutput(context());
+            EarlyCommits.ofThisThread().afterOutput(context());
         }
         // Throw a rule's exception last, so that an error in one cluster does not keep the other clusters from
         // processing the tick. Kafka Streams writes the dead letter.

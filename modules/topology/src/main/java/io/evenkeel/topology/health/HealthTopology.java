@@ -4,7 +4,6 @@ import io.evenkeel.events.Partitioning;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.serde.EventSerdes;
 import io.evenkeel.topology.Sinks;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.decode.DecodeProcessor;
 import io.evenkeel.topology.metrics.TopologyMeters;
@@ -61,8 +60,7 @@ public record HealthTopology(Topics topics, EventSerdes serdes, PolicySource pol
         var results = Optional.of(new DecodeProcessor.Results(REROUTE, meters, partitioning));
         topology.addProcessor(ADMIT, checks.supplier(serdes), source.output());
         topology.addProcessor(DECODE, new DecodeProcessor.Wiring(topics, serdes, JUDGE, results).supplier(), ADMIT);
-        topology.addProcessor(JUDGE, new HealthProcessor.Supplier(policies, meters.health(), new EarlyCommits()),
-                DECODE);
+        topology.addProcessor(JUDGE, new HealthProcessor.Supplier(policies, meters.health()), DECODE);
         source.connect(topology);
         Sinks.events(topology, NODE_TRANSITIONS, topics.nodeTransitions(), serdes, JUDGE);
         Sinks.events(topology, NODE_STATES, topics.nodeStates(), serdes, JUDGE);

@@ -2,7 +2,9 @@ package io.evenkeel.topology.position;
 
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.events.Keys;
+import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.state.StateJson;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -53,6 +55,7 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
     private final Map<String, Long> lastOffsets = new HashMap<>();
     private KeyValueStore<String, byte[]> store;
     private InputLogs logs;
+    private @Nullable Duration commitInterval;
 
     PositionProcessor(List<String> topics, String storeName, String next, String problems) {
         this.topics = topics;
@@ -70,6 +73,7 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
         super.init(context);
         store = context.getStateStore(storeName);
         logs = (InputLogs) context.appConfigs().getOrDefault(InputLogs.SETTING, InputLogs.WITHOUT_BROKER);
+        commitInterval = EarlyCommits.findInterval(context);
         replacements.clear();
         lastOffsets.clear();
         compareWithLogs(topics).forEach(logs::seek);
@@ -77,6 +81,10 @@ final class PositionProcessor extends ContextualProcessor<byte[], byte[], Object
 
     @Override
     public void process(Record<byte[], byte[]> record) {
+        // Every input of every application passes through this processor.
+        if (commitInterval != null) {
+            EarlyCommits.ofThisThread().afterInput(context(), commitInterval);
+        }
         var source = context().recordMetadata()
                 .orElseThrow(() -> new IllegalStateException("a source record without metadata"));
         var appendedAt = Instant.ofEpochMilli(record.timestamp());

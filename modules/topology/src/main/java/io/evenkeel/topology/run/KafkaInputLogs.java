@@ -3,6 +3,7 @@ package io.evenkeel.topology.run;
 import static java.util.stream.Collectors.toMap;
 
 import io.evenkeel.events.kafka.KafkaFailures;
+import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.position.InputLogs;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,12 +45,13 @@ final class KafkaInputLogs implements InputLogs {
         return made;
     }
 
+    /** Creates the consumer of a stream thread. Its polls also drive the {@link EarlyCommits} of that thread. */
     Consumer<byte[], byte[]> newConsumer(Map<String, Object> settings) {
         return new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer()) {
             @Override
             public ConsumerRecords<byte[], byte[]> poll(Duration timeout) {
                 POLLING.set(this);
-                return super.poll(timeout);
+                return super.poll(EarlyCommits.ofThisThread().beforePoll(timeout));
             }
         };
     }

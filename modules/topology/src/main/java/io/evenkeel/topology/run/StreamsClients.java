@@ -29,14 +29,20 @@ import org.slf4j.LoggerFactory;
  * <li>If a client cannot be created, for example while a certificate file is missing, it is retried every second. A
  * thread that failed at this point would not be replaced.
  * </ul>
+ * The clients also drive {@link EarlyCommits}, so an application with other clients commits only periodically.
  */
-final class StreamsClients implements KafkaClientSupplier {
+public final class StreamsClients implements KafkaClientSupplier {
 
     private static final Logger LOG = LoggerFactory.getLogger(StreamsClients.class);
     private static final Duration CLOSE_WITHIN = Duration.ofSeconds(5);
 
     private final BooleanSupplier pause;
     private final KafkaInputLogs logs;
+
+    /** Creates the client supplier of an application without a {@link StreamsRunner}. It does not retry. */
+    public StreamsClients() {
+        this(() -> false, new KafkaInputLogs());
+    }
 
     /**
      * Creates the client supplier of one Kafka Streams application.
@@ -56,7 +62,12 @@ final class StreamsClients implements KafkaClientSupplier {
 
         @Override
         public void commitTransaction() {
-            EarlyCommits.measure(super::commitTransaction);
+            EarlyCommits.ofThisThread().endTransaction(super::commitTransaction);
+        }
+
+        @Override
+        public void abortTransaction() {
+            EarlyCommits.ofThisThread().endTransaction(super::abortTransaction);
         }
 
         @Override

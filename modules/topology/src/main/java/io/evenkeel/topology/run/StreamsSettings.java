@@ -2,7 +2,9 @@ package io.evenkeel.topology.run;
 
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.kafka.KafkaSettings;
+import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.metrics.TopologyMeters;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Properties;
@@ -49,24 +51,29 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
                     StreamsConfig.producerPrefix(ProducerConfig.COMPRESSION_GZIP_LEVEL_CONFIG), "1");
 
     /**
-     * Settings that save disk writes in a broker that fsyncs each request, as the one of {@code standalone} does. A
-     * transaction then sends all its records in one request. With the cache of the stores, each of the 12 tasks would
-     * send its own at the commit. Lingering delays no consumer, because records are invisible until the commit. These
-     * settings do not suit a large fleet, where each probe result would write its position to the changelog. A much
-     * longer commit interval would make the gate {@code input-lag} defer failovers.
+     * With {@link #withFewRequests}, how long a thread works on a backlog before it commits. On a starved host, a
+     * commit takes up to 2 s, so a shorter interval would leave too little time to catch up.
      */
-    private static final Map<String, String> FEW_REQUESTS =
-            Map.of(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "0", StreamsConfig.COMMIT_INTERVAL_MS_CONFIG,
-                    "1000", StreamsConfig.producerPrefix(ProducerConfig.LINGER_MS_CONFIG), "2000");
+    private static final String BACKLOG_COMMIT_INTERVAL_MS = "10000";
 
     public StreamsSettings {
         common = Map.copyOf(common);
     }
 
-    /** Returns the settings for the embedded broker. They suit the few inputs of one agent, but not a large fleet. */
-    public StreamsSettings withFewRequests() {
+    /**
+     * Returns settings that save disk writes in a broker that fsyncs each request, as the one of {@code standalone}
+     * does. A transaction then sends all its records in one request. With the cache of the stores, each of the 12 tasks
+     * would send its own at the commit. Lingering delays no consumer, because records are invisible until the commit.
+     * These settings do not suit a large fleet, where each probe result would write its position to the changelog.
+     *
+     * @param commitInterval how often a thread commits while it keeps up with its input; see {@link EarlyCommits}
+     */
+    public StreamsSettings withFewRequests(Duration commitInterval) {
         var all = new HashMap<>(common);
-        all.putAll(FEW_REQUESTS);
+        all.put(StreamsConfig.STATESTORE_CACHE_MAX_BYTES_CONFIG, "0");
+        all.put(EarlyCommits.INTERVAL_SETTING, Long.toString(commitInterval.toMillis()));
+        all.put(StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, BACKLOG_COMMIT_INTERVAL_MS);
+        all.put(StreamsConfig.producerPrefix(ProducerConfig.LINGER_MS_CONFIG), BACKLOG_COMMIT_INTERVAL_MS);
         return new StreamsSettings(applicationId, stateDirectory, replicationFactor, all, deadLetters, meters);
     }
 
@@ -90,8 +97,8 @@ public record StreamsSettings(String applicationId, String stateDirectory, int r
                 // Outputs that other processes wait for are committed earlier; see EarlyCommits. A shorter interval
                 // would only use more CPU while nothing fails.
                 StreamsConfig.COMMIT_INTERVAL_MS_CONFIG, "500",
-                // Keep polls short, because a commit that EarlyCommits has scheduled waits for the poll to end. New
-                // records end a poll immediately.
+                // Keep polls short, because the periodic commit waits for the poll to end. New records end a poll
+                // immediately.
                 StreamsConfig.POLL_MS_CONFIG, "200",
                 // Shorten the API timeout, because a call of the partition assignor that waits for a lost broker delays
                 // the whole rebalance.

@@ -12,7 +12,6 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.topology.DrivenProcessor;
-import io.evenkeel.topology.commit.EarlyCommits;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -31,7 +30,7 @@ class AlertRuleErrorTest {
         return AlertRules.apply(state, new AlertPolicy(List.of(), Set.of()), input, now);
     };
 
-    private static final AlertProcessor.Supplier PROCESSORS = new AlertProcessor.Supplier(BROKEN, new EarlyCommits());
+    private static final AlertProcessor.Supplier PROCESSORS = new AlertProcessor.Supplier(BROKEN);
 
     private final DrivenProcessor processor =
             new DrivenProcessor(Stores.inMemoryKeyValueStore("alert-state"), "decision-inputs", PROCESSORS);

@@ -11,9 +11,11 @@ import io.evenkeel.topology.decode.AdmissionProcessor;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -100,10 +102,13 @@ final class CopyTest {
     private static boolean commitsAfter(TopicSpec<?> source) {
         var context = new MockProcessorContext<byte[], byte[]>();
         context.setRecordMetadata(source.name(), 0, 7);
-        context.setCurrentSystemTimeMs(T0.toEpochMilli());
-        var processor = new CopyProcessor(new EarlyCommits(), TOPICS.healthProgress());
+        var processor = new CopyProcessor(TOPICS.healthProgress());
         processor.init(context);
-        processor.process(new Record<>(new byte[0], new byte[0], T0.toEpochMilli()));
+        // A new thread has no pause left from an earlier commit.
+        CompletableFuture.runAsync(() -> {
+            processor.process(new Record<>(new byte[0], new byte[0], T0.toEpochMilli()));
+            EarlyCommits.ofThisThread().beforePoll(Duration.ZERO);
+        }, Thread::startVirtualThread).join();
         return context.committed();
     }
 }

@@ -17,7 +17,6 @@ import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.operator.OperatorCommand;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.topology.DrivenProcessor;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.policy.PolicySource;
 import java.time.Instant;
 import java.util.List;
@@ -34,8 +33,7 @@ class IsolationTest {
             PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), DecisionPolicy.defaults("r1",
                     List.of(new DecisionPolicy.Service(new ServiceId("search"), BAD, new ClusterId("standby"))))));
 
-    private static final DecisionProcessor.Supplier PROCESSORS =
-            new DecisionProcessor.Supplier(POLICIES, new EarlyCommits());
+    private static final DecisionProcessor.Supplier PROCESSORS = new DecisionProcessor.Supplier(POLICIES);
 
     private final DrivenProcessor processor =
             new DrivenProcessor(Stores.inMemoryKeyValueStore("decision-state"), "decision-inputs", PROCESSORS);

@@ -21,7 +21,6 @@ import io.evenkeel.core.probe.ProbeResult.Timing;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.events.Tick;
 import io.evenkeel.topology.DrivenProcessor;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicySource;
 import java.time.Duration;
@@ -42,10 +41,9 @@ class MassSilenceTest {
 
     private final DrivenProcessor processor =
             new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE), "probe-results",
-                    new HealthProcessor.Supplier(
-                            PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(),
-                                    DecisionPolicy.defaults("r1", List.of()))),
-                            TopologyMeters.unread().health(), new EarlyCommits()));
+                    new HealthProcessor.Supplier(PolicySource.fixed(new PolicySet(HealthPolicy.defaults("r1"),
+                            new TreeMap<>(), DecisionPolicy.defaults("r1", List.of()))),
+                            TopologyMeters.unread().health()));
     private long now = 1_000_000_000;
     private long counter;
     private long sequence;

@@ -19,7 +19,6 @@ import io.evenkeel.core.probe.ProbeResult.Timing;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.core.probe.Proof;
 import io.evenkeel.topology.DrivenProcessor;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicySource;
 import java.time.Duration;
@@ -43,7 +42,7 @@ class RuleErrorStateTest {
     private static HealthProcessor.Supplier by(HealthPolicy policy) {
         return new HealthProcessor.Supplier(
                 PolicySource.fixed(new PolicySet(policy, new TreeMap<>(), DecisionPolicy.defaults("r1", List.of()))),
-                TopologyMeters.unread().health(), new EarlyCommits());
+                TopologyMeters.unread().health());
     }
 
     private void takeOverWith(HealthPolicy policy) {

@@ -19,7 +19,6 @@ import io.evenkeel.core.probe.ProbeResult.Outcome;
 import io.evenkeel.core.probe.ProbeResult.Timing;
 import io.evenkeel.core.probe.ProbeSource;
 import io.evenkeel.topology.DrivenProcessor;
-import io.evenkeel.topology.commit.EarlyCommits;
 import io.evenkeel.topology.metrics.TopologyMeters;
 import io.evenkeel.topology.policy.PolicySource;
 import java.time.Duration;
@@ -38,9 +37,9 @@ class SuspendedTaskTest {
             new PolicySet(HealthPolicy.defaults("r1"), new TreeMap<>(), new DecisionPolicy("r1", false, Duration.ZERO,
                     Duration.ZERO, Duration.ZERO, Duration.ofMinutes(5), 1, FailoverPolicy.DEFAULT, List.of()));
 
-    private final DrivenProcessor processor = new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE),
-            "probe-results", new HealthProcessor.Supplier(PolicySource.fixed(POLICIES),
-                    TopologyMeters.unread().health(), new EarlyCommits()));
+    private final DrivenProcessor processor =
+            new DrivenProcessor(Stores.inMemoryKeyValueStore(HealthProcessor.STORE), "probe-results",
+                    new HealthProcessor.Supplier(PolicySource.fixed(POLICIES), TopologyMeters.unread().health()));
     private long now = 1_000_000;
     private long counter;
 

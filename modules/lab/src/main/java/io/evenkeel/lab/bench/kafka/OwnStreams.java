@@ -2,6 +2,7 @@ package io.evenkeel.lab.bench.kafka;
 
 import io.evenkeel.events.Topics;
 import io.evenkeel.topology.metrics.TopologyMeters;
+import io.evenkeel.topology.run.StreamsClients;
 import io.evenkeel.topology.run.StreamsSettings;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +23,7 @@ final class OwnStreams implements AutoCloseable {
                 "bench-" + name, world.directory().resolve("state-" + name).toString(), 1, Map.of("bootstrap.servers",
                         world.kafka().bootstrapServers(), "num.stream.threads", Integer.toString(threads)),
                 new Topics().deadLetters(), TopologyMeters.unread());
-        streams = new KafkaStreams(topology, settings.properties());
+        streams = new KafkaStreams(topology, settings.properties(), new StreamsClients());
         streams.start();
         Traffic.await(START, "the start of " + name, () -> streams.state() == KafkaStreams.State.RUNNING);
     }
