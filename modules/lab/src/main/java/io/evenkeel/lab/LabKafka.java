@@ -79,6 +79,8 @@ final class LabKafka implements AutoCloseable {
         var settings = new HashMap<String, String>();
         if (pace.isSlowHost()) {
             settings.putAll(KafkaSettings.SAME_HOST_TIMEOUTS);
+            // In the lab, brokers fail and ACLs change, so clients must notice that as quickly as usual.
+            settings.remove("metadata.max.age.ms");
         }
         if (secured == null) {
             settings.put("bootstrap.servers", bootstrapServers());

@@ -41,7 +41,9 @@ public record KafkaSettings(Map<String, String> common) {
                     "consumer.request.timeout.ms", "30000", "consumer.session.timeout.ms", "30000",
                     "consumer.heartbeat.interval.ms", "1000", "producer.transaction.timeout.ms", "60000",
                     // No longer than the time in which an agent must deliver a probe result.
-                    "producer.request.timeout.ms", "10000");
+                    "producer.request.timeout.ms", "10000",
+                    // No partition can move to another broker, and each refresh by each client costs CPU.
+                    "metadata.max.age.ms", "60000");
 
     private static final String HEARTBEAT_INTERVAL_MS = "1000";
 
