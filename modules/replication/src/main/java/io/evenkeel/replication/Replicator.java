@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import io.evenkeel.elasticsearch.Concurrently;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.IndexPattern;
@@ -452,11 +453,10 @@ public final class Replicator implements AutoCloseable {
 
     /** Refreshes the copies, so that all copied documents become searchable. */
     public void refreshCopies() throws ClusterException {
-        for (var index : status.indices()) {
-            if (index.follows()) {
-                clusters.target().index(index.index()).refresh();
-            }
-        }
+        var _ = Concurrently.map(status.indices().stream().filter(IndexStatus::follows).toList(), Concurrently.READS, index -> {
+            clusters.target().index(index.index()).refresh();
+            return index;
+        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.evenkeel.cli.replication;
 
+import io.evenkeel.replication.seed.SeedProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -48,6 +49,24 @@ final class ReplicationDisplayTest {
                 .last()
                 .asString()
                 .endsWith("0%  copying shop: 1,004 documents/s, about 16 min left");
+    }
+
+    @Test
+    void aSeedShowsItsBytesAndItsAdviceWhileItRuns() throws JsonProcessingException {
+        var err = new StringWriter();
+        var command = new CommandLine(CommandLine.Model.CommandSpec.create()).setErr(new PrintWriter(err));
+        var display = new ReplicationDisplay(command, new OutputOption(), List.of("shop*"), true);
+        var seed = new SeedProgress("seeds", "evenkeel-seed-1", true, 512L << 20, 1L << 30, 1_000);
+        var progress = new IndexStatus.Progress(0, seed.copiedWrites(), seed.writes(), List.of(), 0, List.of(), false);
+        var index = new IndexStatus("shop", IndexStatus.State.SYNCING, progress, null, List.of(), seed, "a limit");
+
+        for (int poll = 0; poll < 2; poll++) {
+            display.update(new ReplicationStatus(null, List.of(index), List.of(), List.of(), List.of(), null, false), 0,
+                    Instant.EPOCH);
+        }
+
+        assertThat(err.toString().lines()).hasSize(2).first().isEqualTo("shop: a limit");
+        assertThat(err.toString()).contains("70%  copying shop: restoring a snapshot, 512 MiB of 1.0 GiB");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.evenkeel.elasticsearch.definition;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -130,11 +131,15 @@ public final class IndexSettings {
     }
 
     /**
-     * Returns the patterns of the local settings that a restored copy must not inherit from its snapshot. The engines
-     * skip a setting that a pattern matches but that cannot be removed, such as the number of replicas.
+     * Returns the names of the settings that a restored copy must not inherit from its snapshot. Each one also covers
+     * the settings below it.
+     *
+     * @param present the settings that the source index has now
      */
-    public static List<String> listLeftBehind() {
-        return OPERATIONAL.stream().sorted().map(name -> name + "*").toList();
+    public static List<String> listLeftBehind(Collection<String> present) {
+        return Stream.concat(OPERATIONAL.stream(), present.stream().filter(name -> kindOf(name) == Kind.UNKNOWN))
+                .sorted()
+                .toList();
     }
 
     public static boolean isCopied(String setting) {

@@ -216,7 +216,7 @@ public final class ClusterStateReader {
     public Optional<String> findFailedPrimary(IndexMetadata index) throws ClusterException {
         var routing = readState(STATE + ",routing_table" + ReplicatedCluster.path(index.name()) + "?" + STATE_FIELDS
                 + "," + ROUTING + ",routing_table.indices.*.shards.*.unassigned_info");
-        for (var copy : routing.findParents("primary")) {
+        for (var copy : listCopies(routing)) {
             var info = copy.path("unassigned_info");
             if (copy.path("primary").asBoolean() && info.path("reason").asText().equals("ALLOCATION_FAILED")) {
                 return Optional.of(info.path("details").asText().lines().findFirst().orElse("a shard has failed"));
@@ -227,10 +227,7 @@ public final class ClusterStateReader {
 
     /** Returns the entries of the routing table for the primary shards of an index that are unassigned or starting. */
     public List<JsonNode> readInactivePrimaries(String index) throws ClusterException {
-        return readState(
-                STATE + ",routing_table" + ReplicatedCluster.path(index) + "?" + STATE_FIELDS + ",routing_table")
-                .findParents("primary")
-                .stream()
+        return listCopies(readState(STATE + ",routing_table" + ReplicatedCluster.path(index) + "?" + STATE_FIELDS + ",routing_table")).stream()
                 .filter(copy -> copy.path("primary").asBoolean() && !isActivePrimary(copy))
                 .toList();
     }
@@ -246,6 +243,14 @@ public final class ClusterStateReader {
                 .flatMap(template -> template.getValue().at("/_meta/evenkeel").valueStream())
                 .map(JsonNode::asText)
                 .collect(Collectors.toSet());
+    }
+
+    private static List<JsonNode> listCopies(JsonNode routing) {
+        return routing.at("/routing_table/indices")
+                .valueStream()
+                .flatMap(index -> index.path("shards").valueStream())
+                .flatMap(JsonNode::valueStream)
+                .toList();
     }
 
     private static boolean isActivePrimary(JsonNode copy) {

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.cluster;
 
+import io.evenkeel.elasticsearch.index.Storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.text.UrlText;
@@ -66,6 +67,7 @@ public final class ReplicatedCluster {
     private volatile Deadline refusesNodePreferenceUntil = Deadline.after(Duration.ZERO);
     private final Cached<SecuritySystem> security = new Cached<>(Duration.ofMinutes(1));
     private final Cached<IndexVersion> newIndexVersion = new Cached<>(Duration.ofSeconds(5));
+    private final Cached<Boolean> canHideVectors = new Cached<>(Duration.ofSeconds(5));
     private final Cached<JsonNode> refreshSettings = new Cached<>(Duration.ofSeconds(5));
 
     /**
@@ -305,6 +307,11 @@ public final class ReplicatedCluster {
     public String readRecoveryLimit() throws ClusterException {
         return findSetting(readSettings("indices.recovery.max_bytes_per_sec"), "/indices/recovery/max_bytes_per_sec")
                 .asText();
+    }
+
+    /** See {@link Storage#wholeSource}. The result depends only on the engine, so all indices share it. */
+    public Object readWholeSource(IndexMetadata any) throws ClusterException {
+        return Storage.wholeSource(canHideVectors.get(() -> Storage.canHideVectors(client, path(any.name()))));
     }
 
     /** Returns the number of replicas of a new index. Only OpenSearch has a setting for it. */

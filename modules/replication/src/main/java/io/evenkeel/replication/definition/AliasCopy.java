@@ -1,5 +1,6 @@
 package io.evenkeel.replication.definition;
 
+import io.evenkeel.elasticsearch.client.ClusterResponse;
 import java.util.HashSet;
 import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -90,15 +91,23 @@ public final class AliasCopy {
                         JsonNodeFactory.instance.objectNode().set(pending.alias(), Json.tree(index.definition()))));
         clusters.store().update(stored -> stored.withMovingAlias(point));
         var round = new Round(definitions, clusters.target().readAliases(point.indices()), new ArrayList<>());
-        send(round.prepare(point).stream().toList());
+        var change = round.prepare(point).orElse(null);
+        if (change != null && !change.actions().isEmpty()) {
+            send(List.of(change)).orThrow();
+        }
     }
 
-    private void send(List<Change> changes) throws ClusterException {
+    /** @param changes not empty */
+    private ClusterResponse send(List<Change> changes) throws ClusterException {
         var actions = changes.stream().flatMap(change -> change.actions().stream()).toList();
-        if (actions.isEmpty()) {
-            return;
+        var response = clusters.target().client().post("/_aliases", Map.of("actions", actions));
+        if (response.isSuccess()) {
+            report(changes);
         }
-        clusters.target().client().post("/_aliases", Map.of("actions", actions)).orThrow();
+        return response;
+    }
+
+    private void report(List<Change> changes) {
         for (var change : changes) {
             var point = change.point();
             events.accept("alias " + point.alias()
@@ -140,23 +149,32 @@ public final class AliasCopy {
                     noteFailure(point, failed);
                 }
             }
-            sendInParts(changes);
+            if (!changes.isEmpty()) {
+                sendInParts(changes);
+            }
             return isDone;
         }
 
         /** A request fails as a whole, so a refused one is halved until the alias at fault is alone. */
         private void sendInParts(List<Change> changes) {
             try {
-                send(changes);
-                isDone &= changes.isEmpty();
-            } catch (ClusterException failed) {
-                if (changes.size() > 1 && failed.kind() == ClusterException.Kind.REFUSED) {
+                var response = send(changes);
+                if (response.isSuccess()) {
+                    isDone = false;
+                } else if (changes.size() > 1 && isAboutAnAlias(response)) {
                     sendInParts(changes.subList(0, changes.size() / 2));
                     sendInParts(changes.subList(changes.size() / 2, changes.size()));
                 } else {
-                    changes.forEach(change -> noteFailure(change.point(), failed));
+                    throw response.failure();
                 }
+            } catch (ClusterException failed) {
+                changes.forEach(change -> noteFailure(change.point(), failed));
             }
+        }
+
+        /** The engines respond with 500 to some invalid aliases, such as one with two write indices. */
+        private static boolean isAboutAnAlias(ClusterResponse response) {
+            return response.status() == 500 || response.failure().kind() == ClusterException.Kind.REFUSED;
         }
 
         private void noteFailure(AliasRules.Point point, ClusterException failed) {

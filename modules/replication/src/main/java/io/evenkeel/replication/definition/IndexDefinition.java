@@ -185,8 +185,8 @@ public final class IndexDefinition {
 
     private ReadFormat format(Definition definition, @Nullable IndexMetadata source, IndexMetadata copy)
             throws ClusterException {
-        return new ReadFormat(source == null ? true : wholeSource(clusters.source(), source),
-                wholeSource(clusters.target(), copy), definition.maxHits(),
+        return new ReadFormat(source == null ? true : clusters.source().readWholeSource(source),
+                clusters.target().readWholeSource(copy), definition.maxHits(),
                 new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself(),
                 definition.isReadOnly());
     }
@@ -226,9 +226,5 @@ public final class IndexDefinition {
                             : ". If the value is from indexSettings or --standby-setting, correct it there"));
         }
         response.orThrow();
-    }
-
-    private static Object wholeSource(ReplicatedCluster cluster, IndexMetadata index) throws ClusterException {
-        return Storage.wholeSource(Storage.canHideVectors(cluster.client(), ReplicatedCluster.path(index.name())));
     }
 }

@@ -59,6 +59,17 @@ public record FollowedIndex(String selectedBy, String sourceCluster, long source
                 copy.createdAt(), soleAliases, aliases, movingAliases, isTurned);
     }
 
+    /** A restored index keeps the creation time of its source, so the entry makes it a moment newer. */
+    public FollowedIndex withRestoredCopy(IndexMetadata copy) {
+        return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, copy.uuid(),
+                sourceCreatedAt.plusMillis(1), soleAliases, aliases, movingAliases, isTurned);
+    }
+
+    /** Returns whether the source is known to be older than its copy, and so has not begun as a copy of it. */
+    public boolean isSourceOlder() {
+        return targetCreatedAt != null && !sourceCreatedAt.isAfter(targetCreatedAt);
+    }
+
     public FollowedIndex withoutCopy() {
         return new FollowedIndex(selectedBy, sourceCluster, sourceVersion, sourceUuid, sourceCreatedAt, null, null,
                 soleAliases, aliases, movingAliases, isTurned);

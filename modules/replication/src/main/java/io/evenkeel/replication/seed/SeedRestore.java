@@ -1,5 +1,8 @@
 package io.evenkeel.replication.seed;
 
+import io.evenkeel.replication.rules.IndexMetadata;
+import java.util.stream.IntStream;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import java.util.ArrayList;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
@@ -17,7 +20,6 @@ import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.Seed;
 import io.evenkeel.replication.rules.SeedRules;
 import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
-import java.util.stream.Stream;
 import io.evenkeel.replication.rules.SeedRules.Occupant;
 
 /**
@@ -55,7 +57,7 @@ record SeedRestore(Clusters clusters, String name) {
             return null;
         }
         var definition = clusters.target().state().readDefinition(index);
-        return new Occupant(index, definition.value(MARK), index.isOpen() && "true".equals(definition.value(BLOCK)));
+        return new Occupant(index, definition.value(MARK), "true".equals(definition.value(BLOCK)));
     }
 
     /** Starts the restore. The index gets the settings that a copy by documents would have, and no aliases. */
@@ -63,10 +65,11 @@ record SeedRestore(Clusters clusters, String name) {
         var ofSource = clusters.source().ownSettings().find(List.of(name));
         var wanted = original.forCopy(ofSource, clusters.target().ownSettings().find(List.of(name)), null);
         var options = JsonNodeFactory.instance.objectNode().put("include_aliases", false);
-        var ignored = options.putArray("ignore_index_settings");
-        Stream.concat(IndexSettings.listLeftBehind().stream(),
-                ofSource.keySet().stream().filter(own -> !IndexSettings.isAnalysis(own)).map(own -> own + "*"))
-                .forEach(pattern -> ignored.add("index." + pattern));
+        var leftBehind = new ArrayList<>(IndexSettings.listLeftBehind(original.settings().keySet()));
+        ofSource.keySet().stream().filter(own -> !IndexSettings.isAnalysis(own)).forEach(leftBehind::add);
+        var ignored = options.putArray("ignore_index_settings").add("archived.*");
+        // Each name is a pattern, because the engines reject a plain name of a setting that cannot be removed.
+        leftBehind.forEach(setting -> ignored.add("*index." + setting).add("index." + setting + ".*"));
         var settings = options.putObject("index_settings")
                 .put("index.number_of_replicas", clusters.target().readDefaultReplicas())
                 .put("index.auto_expand_replicas", false)
@@ -88,6 +91,10 @@ record SeedRestore(Clusters clusters, String name) {
     /** Stores the positions if the restore has ended. Storing them again, or in two processes, changes nothing. */
     Outcome storePositions(Seed seed, Occupant restored) throws ClusterException {
         var copy = restored.index();
+        if (!copy.isOpen()) {
+            send("/_open?wait_for_active_shards=0&timeout=20s");
+            return new Running();
+        }
         var inactive = clusters.target().state().readInactivePrimaries(name);
         if (!inactive.isEmpty()) {
             return findFailure(inactive).orElse(new Running());
@@ -98,15 +105,17 @@ record SeedRestore(Clusters clusters, String name) {
             return new Failed("the restored index is not the one that was noted");
         }
         var stats = clusters.target().readStats(copy);
+        if (wasWritten(copy, stats, noted, end)) {
+            return new Touched();
+        }
+        if (IntStream.range(0, copy.shards()).anyMatch(shard -> copy.primaryTerms().get(shard) <= noted.get(shard).term())) {
+            raiseTerms(restored);
+            return new Running();
+        }
         var positions = new ArrayList<Position>();
         for (int number = 0; number < copy.shards(); number++) {
             var shard = new PrimaryShard(clusters.target(), copy, number, stats.get(number));
-            // A restore raises the primary term, so this finds a write from a moment without the block.
-            if (shard.hasNewerWrite(Long.MAX_VALUE, noted.get(number).term())) {
-                return new Touched();
-            }
-            long highest = shard.stats().maxSeqNo();
-            if (highest < noted.get(number).checkpoint() || highest > end.get(number)) {
+            if (shard.stats().maxSeqNo() < noted.get(number).checkpoint()) {
                 return new Failed("shard " + number + " of the restored index is not the one that was noted");
             }
             positions.add(Position.seeded(noted.get(number), shard.stats(), shard.count()));
@@ -119,6 +128,44 @@ record SeedRestore(Clusters clusters, String name) {
             var _ = clusters.store().writePosition(copy.uuid(), number, positions.get(number), null);
         }
         return new Complete();
+    }
+
+    /** Finds a write or a delete from a moment in which somebody had removed the block. */
+    private boolean wasWritten(IndexMetadata copy, List<ShardStats> stats, List<Seed.Shard> noted, List<Long> end)
+            throws ClusterException {
+        var counters = clusters.target()
+                .client()
+                .get(ReplicatedCluster.path(name) + "/_stats/indexing")
+                .orThrow()
+                .at("/_all/primaries/indexing");
+        if (counters.path("index_total").asLong() + counters.path("delete_total").asLong() > 0) {
+            return true;
+        }
+        // The counters start again if a shard restarts or moves. The next two signs remain.
+        clusters.target().index(name).refresh();
+        for (int number = 0; number < copy.shards(); number++) {
+            var shard = new PrimaryShard(clusters.target(), copy, number, stats.get(number));
+            if (shard.stats().maxSeqNo() > end.get(number) || shard.hasNewerWrite(Long.MAX_VALUE, noted.get(number).term())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Closes and opens the index, which raises its primary terms. A repository reuses the index metadata of an earlier
+     * snapshot if only the terms have changed. A restored shard can therefore have a lower term than its documents, and
+     * would look like a source that has lost writes after a failover.
+     */
+    private void raiseTerms(Occupant restored) throws ClusterException {
+        if (restored.equals(readOccupant())) {
+            send("/_close?wait_for_active_shards=0&timeout=20s");
+            send("/_open?wait_for_active_shards=0&timeout=20s");
+        }
+    }
+
+    private void send(String action) throws ClusterException {
+        clusters.target().client().send("POST", ReplicatedCluster.path(name) + action, "").orThrow();
     }
 
     /** The engines retry the download of a shard several times, and then leave the shard unassigned. */
@@ -150,7 +197,7 @@ record SeedRestore(Clusters clusters, String name) {
         clusters.store().update(registry -> {
             var link = registry.links().get(name);
             return link != null && SeedRules.awaitsCopy(seed, link)
-                    ? registry.replaceLink(name, link, link.withCopy(occupant.index()))
+                    ? registry.replaceLink(name, link, link.withRestoredCopy(occupant.index()))
                     : registry;
         });
     }

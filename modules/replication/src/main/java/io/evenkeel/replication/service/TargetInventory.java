@@ -113,7 +113,7 @@ final class TargetInventory {
     /** Counts a snapshot or a restore that has advanced since the last call as progress of the initial sync. */
     void noteSeeds(List<IndexStatus> statuses, Instant now) {
         var next = statuses.stream().map(IndexStatus::seed).filter(Objects::nonNull).toList();
-        if (!seeds.containsAll(next)) {
+        if (!seeds.isEmpty() && !seeds.containsAll(next)) {
             progressAt = now;
         }
         seeds = next;

@@ -64,7 +64,8 @@ final class VersionRepair {
         var shard = new RemoteTargetShard(target, definition, format, clusters.limits());
         var before = shard.get(listed.stream().map(Hit::documentId).toList());
         // If the source began as a copy of the target, a higher version in the target may be the true one.
-        boolean mayLower = !versions.isTargetAhead() && !source.index().createdAt().isAfter(target.index().createdAt());
+        var link = clusters.store().readRegistry().links().get(target.index().name());
+ boolean mayLower = !versions.isTargetAhead() && link != null && link.isSourceOlder();
         var wrong = listed.stream().filter(hit -> isWrong(hit, before.get(hit.id()), mayLower)).map(Hit::id).toList();
         long end = Math.min(page.end(), range.upTo());
         if (!wrong.isEmpty()) {

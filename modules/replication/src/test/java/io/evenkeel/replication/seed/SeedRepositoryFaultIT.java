@@ -59,6 +59,18 @@ final class SeedRepositoryFaultIT extends SeedFixture {
     }
 
     @Test
+    void aLongSyncWithoutARepositorySaysWhatOneWouldSave() throws IOException {
+        replication.useRepository(false);
+        assertThat(replication.plan().warnings()).isEmpty();
+        try (var source = new FaultyProxy(shop.source)) {
+            shop.source = source.url();
+            source.rewrite = body -> body.replaceAll("\"size_in_bytes\":\\d+", "\"size_in_bytes\":" + (12L << 30));
+
+            assertCopiedByDocumentsBecause("take about 10 min");
+        }
+    }
+
+    @Test
     void aTargetThatReadsAnotherLocationIsNamed() throws IOException {
         shop.register(STANDBY, PRIMARY, "'readonly': true, 'location': '@-elsewhere'");
 

@@ -1,5 +1,7 @@
 package io.evenkeel.replication.service;
 
+import io.evenkeel.replication.IndexStatus;
+import io.evenkeel.replication.seed.SeedProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -295,6 +297,19 @@ final class TargetInventoryTest {
         poll(3_600, source(OPEN, 999), stuck);
 
         assertThat(data.progressAt()).isEqualTo(at(1));
+    }
+
+    @Test
+    void theBytesOfASeedAreProgressOfAnInitialSync() {
+        for (int second = 0; second < 5; second++) {
+            var seed = new SeedProgress("seeds", "evenkeel-seed-1", false, Math.min(second, 2), 9, 999);
+            inventory.noteSeeds(List.of(new IndexStatus("shop", IndexStatus.State.SYNCING,
+                    new IndexStatus.Progress(0, 0, 0, List.of(), 0, List.of(), false), null, List.of(), seed, null)),
+                    at(second));
+        }
+        poll(5, source(OPEN, 999), copy(-1));
+
+        assertThat(data.progressAt()).isEqualTo(at(2));
     }
 
     /** Case 230. */

@@ -30,10 +30,14 @@ record BenchIndex(String name, int shards, int documents, int words) {
     }
 
     void create(URI cluster) {
-        Indices.call(cluster, "PUT", "/" + name, """
+        Indices.call(cluster, "PUT", "/" + name, definition());
+    }
+
+    String definition() {
+        return """
                 {"settings": {"number_of_shards": %d, "number_of_replicas": 0, "refresh_interval": "30s"},
                  "mappings": {"properties": {"price": {"type": "long"}, "text": {"type": "text"}}}}"""
-                .formatted(shards));
+                .formatted(shards);
     }
 
     /** Creates it with all its documents. */

@@ -1,5 +1,11 @@
 package io.evenkeel.lab.bench.kafka;
 
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.ClusterException;
+import java.util.stream.Collectors;
+import io.evenkeel.testkit.elasticsearch.NodeCredentials;
+import io.evenkeel.elasticsearch.auth.RequestCredentials;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
 import java.util.ArrayList;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
@@ -7,7 +13,6 @@ import java.time.Duration;
 import io.evenkeel.lab.bench.Figure;
 import io.evenkeel.lab.bench.Goal;
 import java.io.IOException;
-import io.evenkeel.testkit.elasticsearch.Indices;
 import java.util.stream.IntStream;
 import java.util.List;
 import io.evenkeel.replication.rules.Registry;
@@ -23,7 +28,7 @@ public final class GrowthBench implements Bench {
 
     private static final int DOCUMENTS = 100;
     private static final int WRITES = 500;
-    private static final int ROUNDS = 7;
+    private static final int ROUNDS = 9;
 
     /**
      * The costs of some small indices.
@@ -44,7 +49,7 @@ public final class GrowthBench implements Bench {
             int indices = options.quick() ? 20 : 300;
             int shards = options.quick() ? 20 : 100;
             options.log("warming up");
-            var _ = measureSmall(pair, indices / 5);
+            var _ = measureSmall(pair, indices / 10);
             options.log("small indices");
             var few = measureSmall(pair, indices / 10);
             var many = measureSmall(pair, indices);
@@ -97,21 +102,34 @@ public final class GrowthBench implements Bench {
 
     /** Each index takes three requests: to create it, to fill it, and to add two aliases. */
     private static void createSmall(URI cluster, int count) {
-        for (int number = 0; number < count; number++) {
-            var index = new BenchIndex("small-" + number, 1, DOCUMENTS, 10);
-            index.load(cluster);
-            Indices.call(cluster, "POST", "/_aliases", """
-                    {"actions": [{"add": {"index": "%1$s", "aliases": ["%1$s-read", "%1$s-write"]}}]}"""
-                    .formatted(index.name()));
+        try (var client = connect(cluster)) {
+            for (int number = 0; number < count; number++) {
+                var index = new BenchIndex("small-" + number, 1, DOCUMENTS, 10);
+                String path = "/" + index.name();
+                client.send("PUT", path, index.definition()).orThrow();
+                client.send("POST", path + "/_bulk?filter_path=errors",
+                        IntStream.range(0, DOCUMENTS).mapToObj(id -> index.action(id, id)).collect(Collectors.joining()))
+                        .orThrow();
+                client.send("POST", "/_aliases", """
+                        {"actions": [{"add": {"index": "%1$s", "aliases": ["%1$s-read", "%1$s-write"]}}]}"""
+                        .formatted(index.name())).orThrow();
+            }
+            client.send("POST", "/small-*/_refresh", "").orThrow();
+        } catch (ClusterException failed) {
+            throw new IllegalStateException(failed);
         }
-        Indices.call(cluster, "POST", "/small-*/_refresh", "");
+    }
+
+    /** A client that keeps its connection, so that it adds nothing to what is measured. */
+    private static ClusterClient connect(URI cluster) {
+        return new ClusterClient(new ClusterAccess(List.of(cluster), RequestCredentials.NONE, NodeCredentials::tls));
     }
 
     /** Returns the median time from the acknowledgment of a bulk request until the target has all of its writes. */
-    private static double measureLag(ReplicationWorld pair, int shards) throws IOException, InterruptedException {
+    private static double measureLag(ReplicationWorld pair, int shards) throws IOException, InterruptedException, ClusterException {
         var index = new BenchIndex("busy", shards, DOCUMENTS * shards, 10);
         index.load(pair.source());
-        try (var relay = new DelayRelay(pair.source(), ReplicationWorld.ROUND_TRIP)) {
+        try (var relay = new DelayRelay(pair.source(), ReplicationWorld.ROUND_TRIP); var target = connect(pair.target())) {
             var replicator = pair.evenkeel("replicate", relay.url(), pair.target(), index.name(), "--output", "json");
             ReplicationWorld.awaitCaughtUp(replicator);
             var seconds = new ArrayList<Double>();
@@ -120,7 +138,7 @@ public final class GrowthBench implements Bench {
                 index.send(pair.source(),
                         IntStream.range(first, first + WRITES).mapToObj(id -> index.action(id, id)).toList());
                 long began = System.nanoTime();
-                while (countWrites(pair.target(), index) < first + WRITES) {
+                while (countWrites(target, index) < first + WRITES) {
                     KafkaWorld.requireAlive(replicator);
                     Thread.sleep(100);
                 }
@@ -135,8 +153,9 @@ public final class GrowthBench implements Bench {
         }
     }
 
-    private static long countWrites(URI cluster, BenchIndex index) {
-        return get(cluster, "/" + index.name() + "/_stats/indexing?level=cluster")
+    private static long countWrites(ClusterClient cluster, BenchIndex index) throws ClusterException {
+        return cluster.get("/" + index.name() + "/_stats/indexing?level=cluster")
+                .orThrow()
                 .at("/_all/primaries/indexing/index_total")
                 .asLong();
     }
