@@ -52,6 +52,7 @@ final class Seeding {
     /** Whether the target may have a seed or a leftover. Otherwise a poll does not read them. */
     private final AtomicBoolean mayHaveSeeds = new AtomicBoolean(true);
     private volatile List<String> warnings = List.of();
+    private volatile List<String> unselected = List.of();
     private volatile Deadline nextCleanup = Deadline.after(Duration.ZERO);
     private volatile boolean isClean;
 
@@ -72,7 +73,7 @@ final class Seeding {
     void poll(IndexRules rules, boolean isCreating) throws ClusterException {
         advice.keySet().retainAll(rules.registry().links().keySet());
         givenUp.values().removeIf(failed -> failed.until().hasPassed());
-        if (mayHaveSeeds.getAndSet(false) || isCreating) {
+        if (mayHaveSeeds.getAndSet(false) || isCreating || !unselected.isEmpty()) {
             try {
                 resume(clusters.store().readSeeds(), rules);
             } catch (ClusterException failed) {
@@ -83,7 +84,8 @@ final class Seeding {
         runs.forEach(this::start);
     }
 
-    private void resume(Seeds seeds, IndexRules rules) {
+    private void resume(Seeds seeds, IndexRules rules) throws ClusterException {
+        unselected = cleanup.describeUnselected(seeds, rules);
         for (String name : seeds.running().keySet()) {
             if (cleanup.owns(name, rules.registry())) {
                 runs.computeIfAbsent(name, this::newRun);
@@ -177,6 +179,6 @@ final class Seeding {
     }
 
     List<String> warnings() {
-        return warnings;
+        return Stream.concat(warnings.stream(), unselected.stream()).toList();
     }
 }

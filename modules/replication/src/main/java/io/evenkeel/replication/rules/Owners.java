@@ -28,6 +28,11 @@ public record Owners(Map<String, List<String>> patterns) {
         return new Owners(changed);
     }
 
+    /** Returns whether a registry entry belongs to the selection of any service. */
+    public boolean claims(String name, FollowedIndex link) {
+        return patterns.values().stream().anyMatch(each -> new Selection(each, Set.of()).claims(name, link));
+    }
+
     /** Returns the service that replicates this index, if any. */
     public Optional<String> find(IndexMetadata index) {
         return patterns.entrySet()

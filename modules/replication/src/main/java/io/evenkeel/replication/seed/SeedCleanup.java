@@ -18,6 +18,24 @@ public record SeedCleanup(Clusters clusters, Selection selection, Consumer<Strin
         return Selection.isIndexName(name) && (link == null || selection.claims(name, link));
     }
 
+    /** Returns a warning for each seed from this source that neither this replication nor a service continues. */
+    public List<String> describeUnselected(Seeds seeds, IndexRules rules) throws ClusterException {
+        var warnings = new ArrayList<String>();
+        for (var each : seeds.running().entrySet()) {
+            String name = each.getKey();
+            var seed = each.getValue();
+            var link = rules.registry().links().get(name);
+            if (link != null && !owns(name, rules.registry())
+                    && seed.sourceCluster().equals(rules.source().clusterUuid())
+                    && !clusters.store().readOwners().claims(name, link)) {
+                warnings.add(name + " is not selected, but has an unfinished seed from the snapshot " + seed.snapshot()
+                        + " in repository " + seed.repository() + ". Unless another replication selects it, replicate"
+                        + " it once more, so that the snapshot is deleted");
+            }
+        }
+        return warnings;
+    }
+
     /** Deletes the snapshots that the source has taken, and returns a warning for each one that remains. */
     public List<String> deleteSnapshots(Seeds seeds) {
         var warnings = new ArrayList<String>();

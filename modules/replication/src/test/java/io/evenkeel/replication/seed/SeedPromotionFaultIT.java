@@ -35,7 +35,7 @@ final class SeedPromotionFaultIT {
     private List<ElasticsearchNode> startSource() {
         var settings = Map.of("path.repo", clusters.processes().directory().resolve("snapshots").toString(),
                 "cluster.publish.timeout", "1s", "cluster.follower_lag.timeout", "10m",
-                "cluster.fault_detection.follower_check.timeout", "10m");
+                "cluster.fault_detection.follower_check.timeout", "60s");
         int master = FreePorts.find();
         return clusters.startAnother(Stream.of("m", "a", "b")
                 .map(name -> new ElasticsearchNodeSpec(name, "promotion", "127.0.0.1", FreePorts.find(),

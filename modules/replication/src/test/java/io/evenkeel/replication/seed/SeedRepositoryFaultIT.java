@@ -72,7 +72,7 @@ final class SeedRepositoryFaultIT extends SeedFixture {
 
     @Test
     void aTargetThatReadsAnotherLocationIsNamed() throws IOException {
-        shop.register(STANDBY, PRIMARY, "'readonly': true, 'location': '@-elsewhere'");
+        shop.register(STANDBY, PRIMARY, "'readonly': true, 'location': '.'");
 
         assertCopiedByDocumentsBecause("the same location");
         assertEndsEqual();
