@@ -48,6 +48,7 @@ public final class AwsAdapters implements AutoCloseable {
     private final AutoScalingClient autoScaling;
     private final Ec2Client ec2;
     private final Route53Client route53;
+    private final ZoneRecords zones;
     private final CloudWatchClient cloudWatch;
 
     private final Settings settings;
@@ -68,6 +69,7 @@ public final class AwsAdapters implements AutoCloseable {
         autoScaling = settings.build(AutoScalingClient.builder(), http, role);
         ec2 = settings.build(Ec2Client.builder(), http, role);
         route53 = settings.build(Route53Client.builder(), http, role);
+        zones = settings.cachesZones() ? new ZoneRecords.Cached(route53) : new ZoneRecords.Live(route53);
         cloudWatch = settings.build(CloudWatchClient.builder(), http, role);
     }
 
@@ -78,12 +80,20 @@ public final class AwsAdapters implements AutoCloseable {
      * @throws software.amazon.awssdk.core.exception.SdkClientException if no Region is configured
      */
     public static AwsAdapters open(Duration callTimeout) {
-        return new AwsAdapters(new Settings(callTimeout, Optional.empty(), AwsPlace.OWN));
+        return new AwsAdapters(new Settings(callTimeout, Optional.empty(), AwsPlace.OWN, false));
     }
 
     /** Like {@link #open(Duration)}, with one endpoint for all services. */
     public static AwsAdapters open(Duration callTimeout, URI endpoint) {
-        return new AwsAdapters(new Settings(callTimeout, Optional.of(endpoint), AwsPlace.OWN));
+        return new AwsAdapters(new Settings(callTimeout, Optional.of(endpoint), AwsPlace.OWN, false));
+    }
+
+    /**
+     * Like {@link #open(Duration)}, but reads each hosted zone only once. Use it only for a short command that changes
+     * nothing.
+     */
+    public static AwsAdapters openWithCachedZones(Duration callTimeout) {
+        return new AwsAdapters(new Settings(callTimeout, Optional.empty(), AwsPlace.OWN, true));
     }
 
     /**
@@ -117,7 +127,7 @@ public final class AwsAdapters implements AutoCloseable {
 
     public TrafficSwitch trafficSwitch(DnsStrategy strategy) {
         return switch (strategy) {
-            case DnsStrategy.HealthCheck check -> new Route53HealthCheckSwitch(route53, check);
+            case DnsStrategy.HealthCheck check -> new Route53HealthCheckSwitch(route53, zones, check);
             case DnsStrategy.CloudWatchAlarm alarm ->
                 new CloudWatchAlarmSwitch(in(new AwsPlace(alarm.metric().region(), settings.place().role())).cloudWatch,
                         new HealthCheckStatus(
@@ -138,7 +148,7 @@ public final class AwsAdapters implements AutoCloseable {
         http.close();
     }
 
-    private record Settings(Duration callTimeout, Optional<URI> endpoint, AwsPlace place) {
+    private record Settings(Duration callTimeout, Optional<URI> endpoint, AwsPlace place, boolean cachesZones) {
 
         Settings {
             if (!callTimeout.isPositive()) {
@@ -147,7 +157,7 @@ public final class AwsAdapters implements AutoCloseable {
         }
 
         Settings in(AwsPlace next) {
-            return new Settings(callTimeout, endpoint, next);
+            return new Settings(callTimeout, endpoint, next, cachesZones);
         }
 
         Duration attemptTimeout() {

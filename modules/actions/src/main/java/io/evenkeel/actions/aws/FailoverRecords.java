@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import software.amazon.awssdk.services.route53.Route53Client;
 import software.amazon.awssdk.services.route53.model.RRType;
 import software.amazon.awssdk.services.route53.model.ResourceRecord;
 import software.amazon.awssdk.services.route53.model.ResourceRecordSet;
@@ -24,19 +23,18 @@ import software.amazon.awssdk.services.route53.model.ResourceRecordSetFailover;
  */
 final class FailoverRecords {
 
-    private static final String MAX = "20";
     /**
      * The record types that are validated. Others are ignored, because tools such as external-dns also create TXT
      * records with the same name and routing.
      */
     private static final Set<RRType> ADDRESSES = EnumSet.of(RRType.A, RRType.AAAA, RRType.CNAME);
 
-    private final Route53Client client;
+    private final ZoneRecords zones;
     private final DnsStrategy.HealthCheck strategy;
     private final Map<ClusterId, List<String>> targets = new HashMap<>();
 
-    FailoverRecords(Route53Client client, DnsStrategy.HealthCheck strategy) {
-        this.client = client;
+    FailoverRecords(ZoneRecords zones, DnsStrategy.HealthCheck strategy) {
+        this.zones = zones;
         this.strategy = strategy;
     }
 
@@ -45,11 +43,9 @@ final class FailoverRecords {
     }
 
     void read(List<String> problems) {
-        var records = client
-                .listResourceRecordSets(request -> request.hostedZoneId(strategy.hostedZoneId())
-                        .startRecordName(strategy.recordName())
-                        .maxItems(MAX))
-                .resourceRecordSets()
+        var records = zones
+                .listName(Objects.requireNonNull(strategy.hostedZoneId()),
+                        Objects.requireNonNull(strategy.recordName()))
                 .stream()
                 .filter(record -> ADDRESSES.contains(record.type())
                         && absolute(record.name()).equals(absolute(Objects.requireNonNull(strategy.recordName()))))
@@ -76,8 +72,7 @@ final class FailoverRecords {
     /** Returns the other names in the hosted zone that have a record with the health check. */
     List<String> readOtherNames() {
         String own = absolute(Objects.requireNonNull(strategy.recordName()));
-        return client.listResourceRecordSetsPaginator(request -> request.hostedZoneId(strategy.hostedZoneId()))
-                .resourceRecordSets()
+        return zones.listAll(Objects.requireNonNull(strategy.hostedZoneId()))
                 .stream()
                 .filter(record -> ADDRESSES.contains(record.type())
                         && strategy.healthCheckId().equals(record.healthCheckId()))

@@ -22,10 +22,12 @@ final class Route53HealthCheckSwitch implements TrafficSwitch {
     private static final int MAX_VERSION_RACES = 3;
 
     private final Route53Client client;
+    private final ZoneRecords zones;
     private final DnsStrategy.HealthCheck strategy;
 
-    Route53HealthCheckSwitch(Route53Client client, DnsStrategy.HealthCheck strategy) {
+    Route53HealthCheckSwitch(Route53Client client, ZoneRecords zones, DnsStrategy.HealthCheck strategy) {
         this.client = client;
+        this.zones = zones;
         this.strategy = strategy;
     }
 
@@ -87,7 +89,7 @@ final class Route53HealthCheckSwitch implements TrafficSwitch {
                 problems.add(unsuitable(check));
             }
             var notChecked = new ArrayList<>(List.of("the IAM permission route53:UpdateHealthCheck"));
-            var records = new FailoverRecords(client, strategy);
+            var records = new FailoverRecords(zones, strategy);
             if (records.areKnown()) {
                 turn.run();
                 records.read(problems);
@@ -103,7 +105,7 @@ final class Route53HealthCheckSwitch implements TrafficSwitch {
 
     @Override
     public Optional<String> findSharing() {
-        var records = new FailoverRecords(client, strategy);
+        var records = new FailoverRecords(zones, strategy);
         var others = records.areKnown() ? records.readOtherNames() : List.<String>of();
         return others.isEmpty()
                 ? Optional.empty()

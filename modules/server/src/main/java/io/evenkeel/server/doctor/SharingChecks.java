@@ -22,7 +22,7 @@ record SharingChecks(EvenkeelConfig config) {
             }
         });
         if (!config.services().isEmpty()) {
-            try (var rehearsals = new Rehearsals(config)) {
+            try (var rehearsals = Rehearsals.withCachedZones(config)) {
                 config.services().forEach(service -> findings.add(checkSwitch(rehearsals, service)));
             } catch (RuntimeException failed) {
                 findings.add(

@@ -17,6 +17,7 @@ import io.evenkeel.server.process.AwsScalingGroups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Creates the {@link RoutingCheck} of each service, with which a command can read and move traffic without Kafka. It
@@ -33,14 +34,23 @@ public final class Rehearsals implements AutoCloseable {
      * @throws IllegalStateException if AWS cannot be called, for example because no Region is set
      */
     public Rehearsals(EvenkeelConfig config) {
+        this(config, AwsAdapters::open);
+    }
+
+    private Rehearsals(EvenkeelConfig config, Function<Duration, AwsAdapters> openAws) {
         timeout = config.actions().times().callTimeout();
         try {
-            aws = AwsAdapters.open(timeout);
+            aws = openAws.apply(timeout);
             clusters = new ElasticsearchPreflight(AgentSetup.clusters(config), AwsScalingGroups.over(aws, timeout),
                     new TargetCache());
         } catch (RuntimeException failed) {
             throw uncheckable(failed);
         }
+    }
+
+    /** Like the constructor, but reads each hosted zone only once. Do not move traffic with the result. */
+    public static Rehearsals withCachedZones(EvenkeelConfig config) {
+        return new Rehearsals(config, AwsAdapters::openWithCachedZones);
     }
 
     /**
@@ -50,7 +60,7 @@ public final class Rehearsals implements AutoCloseable {
      */
     public static List<RoutingCheck.Result> once(EvenkeelConfig config) throws InterruptedException {
         var checks = new ArrayList<RoutingCheck.Result>();
-        try (var rehearsals = new Rehearsals(config)) {
+        try (var rehearsals = withCachedZones(config)) {
             for (var service : config.services()) {
                 checks.add(rehearsals.run(service));
             }
