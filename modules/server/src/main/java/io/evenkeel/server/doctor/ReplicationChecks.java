@@ -5,6 +5,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.definition.AccessComparison;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
@@ -19,14 +20,19 @@ import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.writer.ClusterPair;
 import io.evenkeel.server.writer.WriterSetup;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /** Checks what replication needs in both clusters of a service, and what it does not copy. */
 record ReplicationChecks(EvenkeelConfig config) {
 
     private static final int DIFFERENCES_NAMED = 5;
+    /** The comparison of one service already reads several indices at a time. */
+    private static final int SERVICES_COMPARED_AT_ONCE = 4;
 
     List<Finding> apis() {
         return WriterSetup.replicated(config)
@@ -53,8 +59,11 @@ record ReplicationChecks(EvenkeelConfig config) {
 
     /** Predicts which indices replication refuses, and which copies may answer differently. */
     List<Finding> refusals() {
-        var findings = new ArrayList<Finding>();
-        WriterSetup.replicated(config).forEach(service -> findings.addAll(refusals(service)));
+        var findings = WriterSetup.replicated(config)
+                .stream()
+                .gather(Gatherers.mapConcurrent(Concurrently.READS, (Service service) -> refusals(service)))
+                .flatMap(List::stream)
+                .toList();
         return findings.isEmpty() ? List.of(Finding.OK) : findings;
     }
 
@@ -100,31 +109,44 @@ record ReplicationChecks(EvenkeelConfig config) {
      * that differ. It reads only the clusters, so it works with any running version, or none.
      */
     List<Finding> definitions() {
-        var findings = new LinkedHashSet<Finding>();
-        config.policies()
-                .decision()
-                .services()
-                .stream()
-                .filter(Service::checksData)
-                .forEach(service -> findings.addAll(definitions(service)));
-        return findings.isEmpty() ? List.of(Finding.OK) : List.copyOf(findings);
+        var services = config.policies().decision().services().stream().filter(Service::checksData).toList();
+        var byService = new HashMap<Service, List<Finding>>();
+        services.stream()
+                .collect(Collectors.groupingBy(service -> List.of(service.primary(), service.standby())))
+                .values()
+                .forEach(sharing -> byService.putAll(definitions(sharing)));
+        var findings = services.stream()
+                .flatMap(service -> byService.getOrDefault(service, List.of()).stream())
+                .distinct()
+                .toList();
+        return findings.isEmpty() ? List.of(Finding.OK) : findings;
     }
 
-    private List<Finding> definitions(Service service) {
-        var findings = new ArrayList<Finding>();
+    /** Checks services with the same primary and standby. It reads what belongs to a whole cluster only once. */
+    private Map<Service, List<Finding>> definitions(List<Service> services) {
+        var first = services.getFirst();
         try (var clusters =
-                ClusterPair.of(service.primary(), service.standby(), id -> WriterSetup.readAccess(config, id))) {
-            findings.addAll(findBrokenSearches(service, clusters));
+                ClusterPair.of(first.primary(), first.standby(), id -> WriterSetup.readAccess(config, id))) {
             var uncopied = clusters.findUncopied(id -> config.cluster(id).indexSettings());
-            for (var found : uncopied.found()) {
-                findings.add(Finding.warning(
-                        found.describe(service.standby().value())
-                                + ". If no application needs it, list it in ignoreDefinitions of that cluster",
-                        describeFix(service, found)));
-            }
-            uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
-            findings.addAll(compareAccess(service, clusters));
+            var access = compareAccess(first, clusters);
+            return services.stream().gather(Gatherers.mapConcurrent(SERVICES_COMPARED_AT_ONCE, (Service service) -> {
+                var findings = new ArrayList<>(findBrokenSearches(service, clusters));
+                findings.addAll(describeUncopied(service, uncopied));
+                findings.addAll(access);
+                return Map.entry(service, List.copyOf(findings));
+            })).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
         }
+    }
+
+    private static List<Finding> describeUncopied(Service service, UncopiedDefinitions uncopied) {
+        var findings = new ArrayList<Finding>();
+        for (var found : uncopied.found()) {
+            findings.add(Finding.warning(
+                    found.describe(service.standby().value())
+                            + ". If no application needs it, list it in ignoreDefinitions of that cluster",
+                    describeFix(service, found)));
+        }
+        uncopied.notCompared().forEach(what -> findings.add(Finding.skipped("not compared: " + what)));
         return findings;
     }
 
