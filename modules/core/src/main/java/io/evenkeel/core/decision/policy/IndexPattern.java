@@ -1,6 +1,5 @@
 package io.evenkeel.core.decision.policy;
 
-import com.google.re2j.Pattern;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -45,7 +44,23 @@ public record IndexPattern(String inclusion, List<String> exclusions) {
      * {@code pattern} matches everything that {@code name} matches.
      */
     public static boolean matches(String pattern, String name) {
-        return Pattern.matches("(?s)" + Pattern.quote(pattern).replace("\\*", ".*"), name);
+        // Callers match each index against each pattern, so compiling a regular expression would be too slow.
+        String[] parts = pattern.split("\\*", -1);
+        if (parts.length == 1) {
+            return pattern.equals(name);
+        }
+        if (!name.startsWith(parts[0])) {
+            return false;
+        }
+        int position = parts[0].length();
+        for (int i = 1; i < parts.length - 1; i++) {
+            int found = name.indexOf(parts[i], position);
+            if (found < 0) {
+                return false;
+            }
+            position = found + parts[i].length();
+        }
+        return name.substring(position).endsWith(parts[parts.length - 1]);
     }
 
     /** Returns whether the inclusion matches this name, ignoring the exclusions. */

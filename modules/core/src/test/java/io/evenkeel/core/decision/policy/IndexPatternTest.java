@@ -2,7 +2,9 @@ package io.evenkeel.core.decision.policy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,5 +29,19 @@ final class IndexPatternTest {
             "shop-*, shop*, false", "shop-*, *-shop-*, false", "shop, shop*, false", "a.b, axb, false"})
     void aPatternMatchesAnotherOneOnlyIfItMatchesAllItsNames(String pattern, String other, boolean contains) {
         assertThat(IndexPattern.matches(pattern, other)).isEqualTo(contains);
+    }
+
+    @Test
+    void everyShortPatternMatchesTheSameNamesAsItsRegularExpression() {
+        var texts = new ArrayList<>(List.of(""));
+        for (int i = 0; texts.get(i).length() < 5; i++) {
+            String text = texts.get(i);
+            texts.addAll(List.of(text + "a", text + ".", text + "*"));
+        }
+        for (String pattern : texts) {
+            var expected = Pattern.compile(pattern.replace(".", "\\.").replace("*", ".*")).asMatchPredicate();
+            assertThat(texts.stream().filter(name -> IndexPattern.matches(pattern, name)).toList()).as(pattern)
+                    .isEqualTo(texts.stream().filter(expected).toList());
+        }
     }
 }
