@@ -45,7 +45,7 @@ public record FleetStatus(DataAge age, String policy, @JsonIgnore List<String> s
         var age = fleet.age().including(decision.asOf()).at(askedAt);
         var policy = decision.policies().decision();
         var drills = fleet.drills();
-        var services = policy.services().stream().map(service -> ServiceRow.of(decision, service, drills)).toList();
+        var services = ServiceRow.list(decision, policy.services(), drills);
         var acknowledgements = fleet.acknowledgements();
         var alerts = fleet.rankedAlerts().stream().map(firing -> AlertRow.of(firing, acknowledgements)).toList();
         var clusters = ClusterRow.list(fleet, decision);

@@ -45,7 +45,7 @@ public record Protection(DataAge age, Map<String, ClusterState> clusters, List<S
                         .clusters()
                         .stream()
                         .collect(Collectors.toMap(ClusterId::value, id -> decision.state().cluster(id).state())),
-                services.stream().map(service -> ServiceRow.of(decision, service, List.of())).toList(), lags(decision),
+                ServiceRow.list(decision, services, List.of()), lags(decision),
                 fleet.rankedAlerts()
                         .stream()
                         .filter(firing -> firing.suppressed() == null)

@@ -11,6 +11,7 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,11 +58,17 @@ public record ServiceRow(String name, String active, String other, boolean onPri
     public record LastDrill(String name, DrillRun.Status status, Instant startedAt) {}
 
     /**
-     * Summarizes a service: its active cluster, its readiness for a failover, its fallback and its last drill.
+     * Summarizes each service: its active cluster, its readiness for a failover, its fallback and its last drill.
      *
      * @param drills the drill runs of all services, oldest first
      */
-    static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills) {
+    static List<ServiceRow> list(DecisionSnapshot decision, List<Service> services, List<DrillRun> drills) {
+        var checks = decision.failovers();
+        return services.stream().map(service -> of(decision, service, drills, checks)).toList();
+    }
+
+    private static ServiceRow of(DecisionSnapshot decision, Service service, List<DrillRun> drills,
+            Function<Service, FailoverCheck> checks) {
         var lastDrill = drills.reversed()
                 .stream()
                 .filter(run -> run.service().equals(service.id()) && run.status() != DrillRun.Status.REFUSED)
@@ -69,7 +76,7 @@ public record ServiceRow(String name, String active, String other, boolean onPri
                 .findFirst();
         var active = decision.state().activeOrPrimary(service);
         var risk = decision.risks(service).stream().findFirst();
-        var failover = check(decision, service);
+        var failover = check(decision, service, checks);
         if (failover.isPossible() && risk.isPresent()) {
             String approval = failover.readiness() == Readiness.NEEDS_APPROVAL ? "it needs your approval. Also: " : "";
             failover = new Failover(Readiness.AT_RISK, approval + risk.get().title(), null);
@@ -79,13 +86,13 @@ public record ServiceRow(String name, String active, String other, boolean onPri
                 FallbackRow.of(decision.fallback(service)), lastDrill.orElse(null));
     }
 
-    private static Failover check(DecisionSnapshot decision, Service service) {
+    private static Failover check(DecisionSnapshot decision, Service service, Function<Service, FailoverCheck> checks) {
         var known = decision.state().services().get(service.id().value());
         if (known != null && known.status().isSwitching() && decision.obstacles().isEmpty()) {
             return new Failover(Readiness.WAITING, "traffic is being moved", null);
         }
         try {
-            return failover(decision.failover(service), decision.obstacles());
+            return failover(checks.apply(service), decision.obstacles());
         } catch (IllegalStateException ruleError) {
             // If the failover rules throw for one service, report it as blocked, so that the status still shows the
             // rest of the fleet.

@@ -25,7 +25,7 @@ record FailoverStatus(CommandLine command, OutputOption output) {
         var present = fleet.decision();
         var asOf = new AsOf(present, fleet.now());
         asOf.age().warning().ifPresent(command.getErr()::println);
-        var checks = select(present, name).stream().map(present::failover).toList();
+        var checks = select(present, name).stream().map(present.failovers()).toList();
         if (output.isJson()) {
             printJson(asOf, checks);
         } else {

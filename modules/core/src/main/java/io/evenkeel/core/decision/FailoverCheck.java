@@ -9,13 +9,19 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.ClusterSituation;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.decision.state.Fault;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of checking whether a service could fail over now.
@@ -62,20 +68,44 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
 
     /** Runs the check on a copy of the state. The state does not change, and no action is requested. */
     public static FailoverCheck of(DecisionState state, DecisionPolicy policy, Service service, Instant now) {
+        return forMany(state, policy, now).apply(service);
+    }
+
+    /**
+     * Returns a function that gives the same result as {@link #of} for each service. The rules decide about all
+     * services of a failed cluster together, so the function runs them only once for services with the same assumption.
+     * The function is not thread-safe, and the state must not change while it is in use.
+     */
+    public static Function<Service, FailoverCheck> forMany(DecisionState state, DecisionPolicy policy, Instant now) {
+        var simulated = new HashMap<Assumption, List<DecisionOutput>>();
+        return service -> check(state, policy, service, now, simulated);
+    }
+
+    /** @param open the fault of the service if its cluster has really failed */
+    private record Assumption(ClusterTransition failed, @Nullable Fault open) {
+
+        List<DecisionOutput> simulate(DecisionState state, DecisionPolicy policy, Instant now) {
+            var copy = state.copy();
+            // Assume only that the failover delay has passed. The cluster has accepted writes until now.
+            copy.comparisons().noteOutage(AssumedFailure.of(state.cluster(failed.cluster()), now, policy, now));
+            // Clear the last verdict, so that a failure that was already decided is decided and published again.
+            if (open != null) {
+                copy.put(open.undecided());
+            }
+            return DecisionRules.apply(copy, policy, new DecisionInput.ClusterChanged(failed), now);
+        }
+    }
+
+    private static FailoverCheck check(DecisionState state, DecisionPolicy policy, Service service, Instant now,
+            Map<Assumption, List<DecisionOutput>> simulated) {
         var active = state.activeOrPrimary(service);
         var cluster = state.cluster(active);
         var open = state.failover(service.id(), active).orElse(null);
         var failed = AssumedFailure.of(cluster,
                 state.clock().gaps(active).before(now, policy.failover(service).after()), policy, now);
         String incident = open == null ? IncidentId.of(failed).toString() : open.incident();
-        var copy = state.copy();
-        // Assume only that the failover delay has passed. The cluster has accepted writes until now.
-        copy.comparisons().noteOutage(AssumedFailure.of(cluster, now, policy, now));
-        // Clear the last verdict, so that a failure that was already decided is decided and published again.
-        if (open != null) {
-            copy.put(open.undecided());
-        }
-        var outputs = DecisionRules.apply(copy, policy, new DecisionInput.ClusterChanged(failed), now);
+        var outputs = simulated.computeIfAbsent(new Assumption(failed, open),
+                assumption -> assumption.simulate(state, policy, now));
         var decision = findVerdict(outputs, service, incident, active);
         var traffic = state.traffic().get(service.id().value());
         var problems = new ArrayList<>(traffic == null

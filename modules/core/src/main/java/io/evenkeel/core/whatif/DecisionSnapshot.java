@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.policy.PolicySet;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * A snapshot of the state of the DECISION application, together with the policies in force.
@@ -35,9 +36,18 @@ public record DecisionSnapshot(DecisionState state, PolicySet policies, Instant 
         return SearchFallback.of(state, service, asOf);
     }
 
-    /** Returns whether the service would fail over now. All commands and endpoints use this method. */
+    /** Returns whether the service would fail over now. */
     public FailoverCheck failover(DecisionPolicy.Service service) {
-        return FailoverCheck.of(state, policies.decision(), service, asOf)
+        return failovers().apply(service);
+    }
+
+    /**
+     * Like {@link #failover}, but faster for many services. All commands and endpoints use this method. The function is
+     * not thread-safe.
+     */
+    public Function<DecisionPolicy.Service, FailoverCheck> failovers() {
+        var checks = FailoverCheck.forMany(state, policies.decision(), asOf);
+        return service -> checks.apply(service)
                 .with(obstacles,
                         risks(service).stream()
                                 .map(alert -> new FailoverCheck.Gap(alert.title(), alert.nextCommand()))

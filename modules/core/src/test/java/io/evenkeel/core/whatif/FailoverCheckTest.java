@@ -5,9 +5,11 @@ import static io.evenkeel.core.whatif.Fleet.STANDBY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
+import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.policy.HealthPolicy;
@@ -52,6 +54,21 @@ class FailoverCheckTest {
         var before = fleet.state().toString();
         check();
         assertThat(fleet.state().toString()).isEqualTo(before);
+    }
+
+    @Test
+    void servicesThatAreCheckedTogetherGetTheSameResultsAsAlone() {
+        var services = List.of(Fleet.SEARCH, new Service(new ServiceId("blog"), PRIMARY, STANDBY),
+                new Service(new ServiceId("wiki"), STANDBY, PRIMARY));
+        fleet.services(services).hold("blog");
+
+        for (var primary : List.of(ClusterState.HEALTHY, ClusterState.FAILED)) {
+            fleet.is(PRIMARY, primary);
+            assertThat(services.stream().map(FailoverCheck.forMany(fleet.state(), fleet.policy(), fleet.now())))
+                    .containsExactlyElementsOf(services.stream()
+                            .map(service -> FailoverCheck.of(fleet.state(), fleet.policy(), service, fleet.now()))
+                            .toList());
+        }
     }
 
     @Test

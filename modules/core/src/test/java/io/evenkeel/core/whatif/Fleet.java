@@ -103,6 +103,11 @@ final class Fleet {
                 new QueueReading.Backlog(7, now.minus(lag), 0), false, null, null)));
     }
 
+    Fleet services(List<DecisionPolicy.Service> services) {
+        policy = DecisionPolicy.defaults("r1", services).withArmed(policy.armed()).with(policy.safety());
+        return later(1);
+    }
+
     Fleet dryRun() {
         policy = policy.withArmed(false);
         return this;

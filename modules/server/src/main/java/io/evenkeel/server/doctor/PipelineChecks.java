@@ -133,7 +133,12 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
     public static List<Finding> failovers(FleetView fleet) {
         var present = fleet.decision();
         var findings = new ArrayList<>(List.of(Finding.OK));
-        present.policies().decision().services().forEach(each -> findings.addAll(failover(present.failover(each))));
+        present.policies()
+                .decision()
+                .services()
+                .stream()
+                .map(present.failovers())
+                .forEach(check -> findings.addAll(failover(check)));
         return findings;
     }
 
