@@ -52,15 +52,22 @@ public final class StandaloneInstallation implements AutoCloseable {
 
     /** Starts both clusters, and waits until they are green. */
     public StandaloneInstallation() throws IOException {
+        this(ElasticsearchNodeSpec.DEFAULT_HEAP_MB);
+    }
+
+    /** Like {@link #StandaloneInstallation()}, with this heap for each node, in MiB. */
+    public StandaloneInstallation(int heapMb) throws IOException {
         var distribution = ElasticsearchDistribution.unpack(processes.directory());
         int http = FreePorts.find(HOSTS);
         int transport = FreePorts.find(HOSTS);
         primary = new ElasticsearchNode(
-                ElasticsearchNodeSpec.alone("primary", "primary", HOSTS.getFirst(), http, transport, "a"), distribution,
-                processes);
+                ElasticsearchNodeSpec.alone("primary", "primary", HOSTS.getFirst(), http, transport, "a")
+                        .withHeap(heapMb),
+                distribution, processes);
         standby = new ElasticsearchNode(
-                ElasticsearchNodeSpec.alone("standby", "standby", HOSTS.getLast(), http, transport, "a"), distribution,
-                processes);
+                ElasticsearchNodeSpec.alone("standby", "standby", HOSTS.getLast(), http, transport, "a")
+                        .withHeap(heapMb),
+                distribution, processes);
         Stream.of(primary, standby).forEach(ElasticsearchNode::start);
         Stream.of(primary, standby).forEach(StandaloneInstallation::awaitStarted);
     }
@@ -84,8 +91,7 @@ public final class StandaloneInstallation implements AutoCloseable {
                     standby: standby
                     indices: [{name: '%s', syncedBy: replication, maxLag: 5m}]
                     dns: {strategy: health-check, healthCheckId: %s, hostedZoneId: %s, recordName: %s, resolver: "%s"}
-                """.formatted(name, pattern, check, made.hostedZoneId(), dnsName,
-                "127.0.0.1:" + dns.address().getPort()));
+                """.formatted(name, pattern, check, made.hostedZoneId(), dnsName, resolver()));
         Indices.call(primary.url(), "PUT", "/" + index, "{\"settings\": {\"auto_expand_replicas\": \"0-1\"}}");
         Indices.call(primary.url(), "PUT", "/" + index + "/_doc/first", "{}");
     }
@@ -172,8 +178,18 @@ public final class StandaloneInstallation implements AutoCloseable {
         return receiver.pager();
     }
 
-    int apiPort() {
+    /** The name server that knows the DNS names of the services, as {@code host:port}. */
+    public String resolver() {
+        return "127.0.0.1:" + dns.address().getPort();
+    }
+
+    public int apiPort() {
         return apiPort;
+    }
+
+    /** Reads the token that {@code standalone} has created at its first start. */
+    public String readApiToken() throws IOException {
+        return Files.readString(processes.directory().resolve("data/dashboard.token")).strip();
     }
 
     /** The health check that controls the DNS name of the first service. */

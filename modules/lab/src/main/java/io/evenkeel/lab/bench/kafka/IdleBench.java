@@ -9,7 +9,6 @@ import io.evenkeel.lab.bench.Figure;
 import io.evenkeel.lab.bench.Goal;
 import io.evenkeel.lab.bench.Rounds;
 import io.evenkeel.testkit.process.ChildProcess;
-import io.evenkeel.testkit.process.LogTail;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Measures what an idle {@code evenkeel standalone} costs, how long {@code evenkeel status} takes, and how far DECISION
@@ -26,7 +24,7 @@ import java.util.Map;
  * call that changes Route 53, so that a cheaper idle cannot hide a slower reaction.
  *
  * <p>
- * Evenkeel runs through the launcher, because its options for the JVM affect each figure. Probes keep their defaults.
+ * Probes keep their defaults.
  *
  * @param services how many services the two clusters have, each with one replicated index
  * @param warmUp the time from the start of the process to the measurement, in which the JVM compiles its code
@@ -37,8 +35,6 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
     private static final Duration WINDOW = Duration.ofMinutes(1);
     private static final Duration QUICK_WINDOW = Duration.ofSeconds(5);
     private static final Duration SAMPLE_EVERY = Duration.ofMillis(730);
-    /** A failover then starts as soon as the cluster is FAILED. */
-    private static final String DECISION = "failOverAfter: 0s, standbyHealthyFor: 5s, approval: []";
     private static final ClusterId PRIMARY = new ClusterId("primary");
 
     @Override
@@ -48,19 +44,15 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
             for (int service = 1; service <= services; service++) {
                 installation.addService("shop-" + service, "products-" + service, "products-" + service);
             }
-            installation.configure("", DECISION);
-            succeed(installation, "prepare", "--yes");
-            var process = launch(installation, "standalone");
+            var commands = new StandaloneCommands(installation);
+            var process = commands.start();
             var warm = Instant.now().plus(options.quick() ? Duration.ZERO : warmUp);
-            succeed(installation, "arm", "*", "failover", "--reason", "bench");
-            for (int service = 1; service <= services; service++) {
-                succeed(installation, "status", "--failover", "shop-" + service);
-            }
+            commands.arm();
             options.log("waiting until " + warm.truncatedTo(ChronoUnit.SECONDS) + ", for process " + process.pid());
             Thread.sleep(Duration.between(Instant.now(), warm));
 
             var figures = new ArrayList<>(measureCost(process, options.quick() ? QUICK_WINDOW : WINDOW));
-            figures.add(measureStatus(installation, options.roundsOr(7, 1)));
+            figures.add(measureStatus(commands, options.roundsOr(7, 1)));
             try (var session = installation.openSession()) {
                 figures.addAll(measureLag(session.fleet(), options.roundsOr(40, 3)));
                 figures.add(measureReaction(installation, session.fleet()));
@@ -100,11 +92,11 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
         throw new IOException("/proc/" + process.pid() + "/" + file + " has no " + key);
     }
 
-    private Figure measureStatus(StandaloneInstallation installation, int rounds) {
+    private Figure measureStatus(StandaloneCommands commands, int rounds) {
         var seconds = new ArrayList<Double>();
         for (int round = 0; round < rounds; round++) {
             long began = System.nanoTime();
-            launch(installation, "status").onExit().join();
+            commands.launch("status").onExit().join();
             seconds.add((System.nanoTime() - began) / 1e9);
         }
         return Figure.of("evenkeel status, p50, n = " + rounds, "s", Rounds.median(seconds), goal(1.6, 3.1));
@@ -133,26 +125,5 @@ public record IdleBench(String name, int services, Duration warmUp) implements B
         var calledAt = journal.calls("UpdateHealthCheck").getFirst().time();
         return Figure.of("deciding probe result to the call to Route 53", "ms",
                 (double) Duration.between(failedAt, calledAt).toMillis());
-    }
-
-    /** Repeats a command until it succeeds, because it fails while the process starts. */
-    private static void succeed(StandaloneInstallation installation, String... arguments) throws Exception {
-        var deadline = Instant.now().plus(LIMIT);
-        while (true) {
-            var command = launch(installation, arguments);
-            if (command.onExit().join() == 0) {
-                return;
-            }
-            if (Instant.now().isAfter(deadline)) {
-                throw new IllegalStateException(arguments[0] + " fails: " + LogTail.of(command.log()));
-            }
-            Thread.sleep(Duration.ofSeconds(5));
-        }
-    }
-
-    private static ChildProcess launch(StandaloneInstallation installation, String... arguments) {
-        var words = new ArrayList<>(List.of(System.getProperty("evenkeel.launcher")));
-        words.addAll(List.of(arguments));
-        return installation.launch(arguments[0], words, Map.of());
     }
 }
