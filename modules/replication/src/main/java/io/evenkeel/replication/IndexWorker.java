@@ -72,6 +72,7 @@ final class IndexWorker {
      * The last close step that found both indices closed and the copy complete. An equal step is not executed again.
      */
     private volatile Step.@Nullable Close closed;
+    private IndexStatus.Progress restored = IndexStatus.Progress.NONE;
     private long syncedWrites;
     private Deadline givesUp = Deadline.after(PATIENCE);
 
@@ -160,11 +161,20 @@ final class IndexWorker {
                 state == State.SYNCING ? seeding.findAdvice(name) : null);
     }
 
+    /** Between the end of a restore and the first read of its positions, it keeps the progress of the restore. */
     private IndexStatus.Progress findProgress(@Nullable SeedProgress seed) {
-        if (copy != null) {
-            return copy.progress();
+        if (seed != null && copy == null) {
+            restored = seed.isRestoring() ? IndexStatus.Progress.of(seed) : IndexStatus.Progress.NONE;
+            return IndexStatus.Progress.of(seed);
         }
-        return seed == null ? IndexStatus.Progress.NONE : IndexStatus.Progress.of(seed);
+        if (copy == null) {
+            return restored;
+        }
+        var progress = copy.progress();
+        if (progress.copiedWrites() > 0 || progress.writesAsOf() != null) {
+            restored = IndexStatus.Progress.NONE;
+        }
+        return restored.writes() > 0 ? restored : progress;
     }
 
     private static State stateAfter(Failure failure) {

@@ -453,10 +453,11 @@ public final class Replicator implements AutoCloseable {
 
     /** Refreshes the copies, so that all copied documents become searchable. */
     public void refreshCopies() throws ClusterException {
-        var _ = Concurrently.map(status.indices().stream().filter(IndexStatus::follows).toList(), Concurrently.READS, index -> {
-            clusters.target().index(index.index()).refresh();
-            return index;
-        });
+        var _ = Concurrently.map(status.indices().stream().filter(IndexStatus::follows).toList(), Concurrently.READS,
+                index -> {
+                    clusters.target().index(index.index()).refresh();
+                    return index;
+                });
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.evenkeel.replication;
 
+import java.util.stream.Stream;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import io.evenkeel.elasticsearch.ClusterException;
@@ -88,7 +89,9 @@ final class Seeding {
         unselected = cleanup.describeUnselected(seeds, rules);
         for (String name : seeds.running().keySet()) {
             if (cleanup.owns(name, rules.registry())) {
-                runs.computeIfAbsent(name, this::newRun);
+                if (runs.putIfAbsent(name, newRun(name)) == null) {
+                    events.accept(name + ": continuing its seed from a snapshot");
+                }
             }
         }
         isClean = seeds.leftovers().stream().noneMatch(each -> each.cluster().equals(rules.source().clusterUuid()));
@@ -132,20 +135,21 @@ final class Seeding {
         String name = source.name();
         var failed = givenUp.get(name);
         advice.remove(name);
-        switch (SyncMethod.choose(clusters, source, definition, seedAbove, failed == null ? null : failed.reason())) {
+        return switch (SyncMethod.choose(clusters, source, definition, seedAbove,
+                failed == null ? null : failed.reason())) {
             case SyncMethod.Snapshot(String repository) -> {
                 var run = newRun(name);
                 run.begin().set(() -> run.seeder().begin(link, repository));
                 if (runs.putIfAbsent(name, run) == null) {
                     start(name, run);
                 }
-                return true;
+                yield true;
             }
             case SyncMethod.Documents(String text) -> {
                 advice.compute(name, (_, _) -> text);
-                return false;
+                yield false;
             }
-        }
+        };
     }
 
     /** Returns whether a seed of this index is running, or waits for a slot. Nothing else may then change its copy. */

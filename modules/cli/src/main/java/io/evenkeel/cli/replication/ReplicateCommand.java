@@ -44,7 +44,7 @@ import picocli.CommandLine.Spec;
         description = """
                 Performs an initial sync of the target, and then copies each write and delete until you press Ctrl-C. It \
                 also copies new indices, mappings, settings, aliases, templates, pipelines, stored scripts and synonym sets. It \
-                needs neither Kafka nor a configuration file, and never changes the source. Positions are stored in the \
+                needs neither Kafka nor a configuration file, and changes no index of the source. Positions are stored in the \
                 target, so a restart continues where the last run stopped. The --standby-* options apply to the target.""",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 0:the target has caught up, or the plan has no problem",

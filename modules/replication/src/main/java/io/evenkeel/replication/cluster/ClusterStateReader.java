@@ -227,7 +227,9 @@ public final class ClusterStateReader {
 
     /** Returns the entries of the routing table for the primary shards of an index that are unassigned or starting. */
     public List<JsonNode> readInactivePrimaries(String index) throws ClusterException {
-        return listCopies(readState(STATE + ",routing_table" + ReplicatedCluster.path(index) + "?" + STATE_FIELDS + ",routing_table")).stream()
+        return listCopies(readState(
+                STATE + ",routing_table" + ReplicatedCluster.path(index) + "?" + STATE_FIELDS + ",routing_table"))
+                .stream()
                 .filter(copy -> copy.path("primary").asBoolean() && !isActivePrimary(copy))
                 .toList();
     }

@@ -320,12 +320,16 @@ public final class ReplicatedCluster {
                 .asInt(1);
     }
 
-    /** Returns the size of the primary shards of an index on disk. */
+    /**
+     * Returns about how large the primary shards of an index are on disk. The engines cache that size for 10 s, so for
+     * an index that has just been filled, the translog says more.
+     */
     public long readBytes(IndexMetadata index) throws ClusterException {
-        return client.get(path(index.name()) + "/_stats/store?filter_path=error,_all.primaries.store.size_in_bytes")
+        var primaries = client.get(path(index.name()) + "/_stats/store,translog?filter_path=error,_all.primaries")
                 .orThrow()
-                .at("/_all/primaries/store/size_in_bytes")
-                .asLong();
+                .at("/_all/primaries");
+        return Math.max(primaries.at("/store/size_in_bytes").asLong(),
+                primaries.at("/translog/uncommitted_size_in_bytes").asLong());
     }
 
     JsonNode readSettings(String pattern) throws ClusterException {

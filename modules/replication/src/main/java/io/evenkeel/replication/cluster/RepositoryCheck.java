@@ -32,7 +32,7 @@ public record RepositoryCheck(Clusters clusters, String repository) {
     private Optional<String> findInSource(ClusterClient cluster) throws ClusterException {
         var registration = new SnapshotRepository(cluster, repository).readRegistration().orElse(null);
         if (registration == null) {
-            return Optional.of(cluster.name() + " has not registered it");
+            return Optional.of(cluster.name() + " has not registered it. GET /_snapshot lists its repositories");
         }
         if (registration.isReadOnly()) {
             return Optional.of("it is read-only in " + cluster.name() + ", which must write the snapshots");

@@ -66,7 +66,7 @@ public record FollowedIndex(String selectedBy, String sourceCluster, long source
     }
 
     /** Returns whether the source is known to be older than its copy, and so has not begun as a copy of it. */
-    public boolean isSourceOlder() {
+    public boolean hasOlderSource() {
         return targetCreatedAt != null && !sourceCreatedAt.isAfter(targetCreatedAt);
     }
 

@@ -5,6 +5,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
 import java.util.function.Consumer;
 import java.util.List;
+import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Seeds;
 import io.evenkeel.replication.rules.Selection;

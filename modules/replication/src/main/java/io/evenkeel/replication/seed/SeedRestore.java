@@ -108,7 +108,8 @@ record SeedRestore(Clusters clusters, String name) {
         if (wasWritten(copy, stats, noted, end)) {
             return new Touched();
         }
-        if (IntStream.range(0, copy.shards()).anyMatch(shard -> copy.primaryTerms().get(shard) <= noted.get(shard).term())) {
+        if (IntStream.range(0, copy.shards())
+                .anyMatch(shard -> copy.primaryTerms().get(shard) <= noted.get(shard).term())) {
             raiseTerms(restored);
             return new Running();
         }
@@ -145,7 +146,8 @@ record SeedRestore(Clusters clusters, String name) {
         clusters.target().index(name).refresh();
         for (int number = 0; number < copy.shards(); number++) {
             var shard = new PrimaryShard(clusters.target(), copy, number, stats.get(number));
-            if (shard.stats().maxSeqNo() > end.get(number) || shard.hasNewerWrite(Long.MAX_VALUE, noted.get(number).term())) {
+            if (shard.stats().maxSeqNo() > end.get(number)
+                    || shard.hasNewerWrite(Long.MAX_VALUE, noted.get(number).term())) {
                 return true;
             }
         }

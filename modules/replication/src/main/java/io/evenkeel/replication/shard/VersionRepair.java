@@ -65,7 +65,7 @@ final class VersionRepair {
         var before = shard.get(listed.stream().map(Hit::documentId).toList());
         // If the source began as a copy of the target, a higher version in the target may be the true one.
         var link = clusters.store().readRegistry().links().get(target.index().name());
- boolean mayLower = !versions.isTargetAhead() && link != null && link.isSourceOlder();
+        boolean mayLower = !versions.isTargetAhead() && link != null && link.hasOlderSource();
         var wrong = listed.stream().filter(hit -> isWrong(hit, before.get(hit.id()), mayLower)).map(Hit::id).toList();
         long end = Math.min(page.end(), range.upTo());
         if (!wrong.isEmpty()) {

@@ -178,10 +178,10 @@ final class SeedHistoriesFaultIT extends SeedFixture {
         String seeds = """
                 {'running': {'@.other': {'sourceCluster': '%1$s', 'sourceUuid': 'x', 'repository': '%2$s',
                     'attempts': ['%3$s', '%3$s']}},
-                 'leftovers': [{'cluster': '%1$s', 'repository': '%2$s/nightly?', 'attempt': '%3$s', 'index': '@'}]}""";
-        shop.call(STANDBY, "PUT", "/evenkeel-replication/_doc/seeds",
-                seeds.formatted(shop.get(PRIMARY, "/_cluster/state/version").path("cluster_uuid").asText(),
-                        shop.repository(PRIMARY), UUID.randomUUID()));
+                 'leftovers': [{'cluster': '%1$s', 'repository': '%2$s/nightly?', 'attempt': '%3$s', 'index': '@'}]}"""
+                .formatted(shop.get(PRIMARY, "/_cluster/state/version").path("cluster_uuid").asText(),
+                        shop.repository(PRIMARY), UUID.randomUUID());
+        shop.call(STANDBY, "PUT", "/evenkeel-replication/_doc/seeds", seeds);
 
         replication.catchUp();
         assertThat(shop.snapshots(PRIMARY)).containsExactly("nightly");

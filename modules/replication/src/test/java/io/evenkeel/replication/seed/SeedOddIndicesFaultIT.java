@@ -1,5 +1,6 @@
 package io.evenkeel.replication.seed;
 
+import io.evenkeel.replication.rules.FailureCode;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -201,9 +202,7 @@ final class SeedOddIndicesFaultIT extends ShopFixture {
         create("@", ONE_SHARD);
         restoreAndChangeWithoutTheBlock(10, "DELETE", "/@/_doc/1?routing=r1&refresh=true");
 
-        if (replication.onceAfter(Duration.ZERO).outcome() == Outcome.CAUGHT_UP) {
-            assertThat(readCopy("@").keySet()).containsAll(ledger.get("@").keySet());
-        }
+        replication.assertFails(FailureCode.TARGET_OCCUPIED);
     }
 
     @Test
@@ -238,8 +237,8 @@ final class SeedOddIndicesFaultIT extends ShopFixture {
     }
 
     @Test
-    void aHiddenSortedAndReadOnlyIndexIsSeeded() {
-        create("@", ONE_SHARD + ", 'hidden': true, 'sort.field': 'price', 'sort.order': 'desc'");
+    void aHiddenAndReadOnlyIndexIsSeeded() {
+        create("@", ONE_SHARD + ", 'hidden': true");
         shop.call(PRIMARY, "PUT", "/@/_settings", "{'index.blocks.read_only': true}");
         var named = replication.of("@");
         named.useRepository(true);
@@ -256,6 +255,18 @@ final class SeedOddIndicesFaultIT extends ShopFixture {
         assertThat(readSetting(STANDBY, "@", "index.hidden")).isEqualTo("true");
     }
 
+    /** OpenSearch 3.2 cannot restore it. */
+    @Test
+    void aSortedIndexIsCopiedEvenIfEachRestoreFails() {
+        create("@", ONE_SHARD + ", 'sort.field': 'price', 'sort.order': 'desc'");
+        replication.catchUp();
+        change("@");
+        replication.catchUp();
+
+        assertThat(readCopy("@")).isEqualTo(ledger.get("@"));
+        assertThat(shop.snapshots(PRIMARY)).isEmpty();
+    }
+
     @Test
     void manyIndicesWithOddNamesShareARepositoryAndNoSnapshotIsDiscarded() {
         for (String suffix : List.of("+1", "%2c", "&a=b", ";x", "é日本", "{a}", "$1", "..", "(1)", "[1]")) {
@@ -268,12 +279,12 @@ final class SeedOddIndicesFaultIT extends ShopFixture {
     }
 
     @Test
-    void aCopyGetsTheReplicationTypeOfItsOwnCluster() {
+    void anIndexWithSegmentReplicationIsSeededAndKeepsIt() {
         assumeTrue(clusters.engine(PRIMARY).isOpenSearch());
         create("@", ONE_SHARD + ", 'replication.type': 'SEGMENT'");
 
         assertSeedsAndFollows();
-        assertThat(readSetting(STANDBY, "@", "index.replication.type")).isNotEqualTo("SEGMENT");
+        assertThat(readSetting(STANDBY, "@", "index.replication.type")).isEqualTo("SEGMENT");
     }
 
     @Test

@@ -108,7 +108,9 @@ public final class GrowthBench implements Bench {
                 String path = "/" + index.name();
                 client.send("PUT", path, index.definition()).orThrow();
                 client.send("POST", path + "/_bulk?filter_path=errors",
-                        IntStream.range(0, DOCUMENTS).mapToObj(id -> index.action(id, id)).collect(Collectors.joining()))
+                        IntStream.range(0, DOCUMENTS)
+                                .mapToObj(id -> index.action(id, id))
+                                .collect(Collectors.joining()))
                         .orThrow();
                 client.send("POST", "/_aliases", """
                         {"actions": [{"add": {"index": "%1$s", "aliases": ["%1$s-read", "%1$s-write"]}}]}"""
@@ -126,10 +128,12 @@ public final class GrowthBench implements Bench {
     }
 
     /** Returns the median time from the acknowledgment of a bulk request until the target has all of its writes. */
-    private static double measureLag(ReplicationWorld pair, int shards) throws IOException, InterruptedException, ClusterException {
+    private static double measureLag(ReplicationWorld pair, int shards)
+            throws IOException, InterruptedException, ClusterException {
         var index = new BenchIndex("busy", shards, DOCUMENTS * shards, 10);
         index.load(pair.source());
-        try (var relay = new DelayRelay(pair.source(), ReplicationWorld.ROUND_TRIP); var target = connect(pair.target())) {
+        try (var relay = new DelayRelay(pair.source(), ReplicationWorld.ROUND_TRIP);
+                var target = connect(pair.target())) {
             var replicator = pair.evenkeel("replicate", relay.url(), pair.target(), index.name(), "--output", "json");
             ReplicationWorld.awaitCaughtUp(replicator);
             var seconds = new ArrayList<Double>();

@@ -21,7 +21,7 @@ final class VariedServices {
     private static final List<Field> FIELDS = List.of(new Field("{\"type\": \"keyword\"}", "\"tag-%d\""),
             new Field("{\"type\": \"long\"}", "%d"), new Field("{\"type\": \"date\"}", "17900000%05d"),
             new Field("{\"type\": \"text\", \"fields\": {\"raw\": {\"type\": \"keyword\"}}}", "\"red chair %d\""),
-            new Field("{\"type\": \"text\", \"analyzer\": \"german\"}", "\"%d rote Stühle\""),
+            new Field("{\"type\": \"text\", \"analyzer\": \"simple\"}", "\"%d rote Stühle\""),
             new Field("{\"type\": \"geo_point\"}", "\"48.%d,11.5\""),
             new Field("{\"type\": \"nested\", \"properties\": {\"n\": {\"type\": \"integer\"}}}", "[{\"n\": %d}]"));
     private static final int CREATED_AT_ONCE = 16;
