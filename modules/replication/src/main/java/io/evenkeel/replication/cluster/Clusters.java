@@ -25,7 +25,7 @@ public record Clusters(ReplicatedCluster source, ReplicatedCluster target, State
 
     /** @param parallel see {@link ConcurrencyLimits} */
     public Clusters(ReplicatedCluster source, ReplicatedCluster target, int parallel, InstantSource clock) {
-        this(source, target, new StateStore(target.client()), new ConcurrencyLimits(parallel), clock);
+        this(source, target, target.store(), new ConcurrencyLimits(parallel), clock);
     }
 
     /**

@@ -60,6 +60,7 @@ public final class ReplicatedCluster {
 
     private final ClusterClient client;
     private final ClusterStateReader state;
+    private final SharedRegistry registry;
     private final Bulks bulks;
     private final PerClusterSettings ownSettings;
     private final Counters counters = new Counters();
@@ -96,6 +97,12 @@ public final class ReplicatedCluster {
     }
 
     public ReplicatedCluster(ClusterClient client, Bulks bulks, PerClusterSettings ownSettings) {
+        this(client, bulks, ownSettings, new SharedRegistry());
+    }
+
+    public ReplicatedCluster(ClusterClient client, Bulks bulks, PerClusterSettings ownSettings,
+            SharedRegistry registry) {
+        this.registry = registry;
         this.client = client;
         this.bulks = bulks;
         this.ownSettings = ownSettings;
@@ -113,6 +120,15 @@ public final class ReplicatedCluster {
                     ? client.postOnceCompressed(path, body, bulks.auth())
                     : client.postOnce(path, body, bulks.auth());
         });
+    }
+
+    /** Returns an instance for a reader of other indices, because each instance caches a single catalog. */
+    public ReplicatedCluster forOtherIndices() {
+        return new ReplicatedCluster(client, bulks, ownSettings, registry);
+    }
+
+    public StateStore store() {
+        return new StateStore(client, registry);
     }
 
     public ClusterClient client() {

@@ -59,32 +59,32 @@ public final class StateStore {
     public record Stored<T>(T value, Write.Unchanged version) {}
 
     private final ClusterClient cluster;
-    private final GroupCommit group = new GroupCommit();
-    private volatile @Nullable Stored<Registry> registry;
+    private final SharedRegistry registry;
 
     public StateStore(ClusterClient cluster) {
+        this(cluster, new SharedRegistry());
+    }
+
+    StateStore(ClusterClient cluster, SharedRegistry registry) {
         this.cluster = cluster;
+        this.registry = registry;
     }
 
     public Registry readRegistry() throws ClusterException {
-        var found = read(REGISTRY, Registry.class, registry);
-        registry = found;
-        return found == null ? Registry.EMPTY : found.value();
+        return registry.read(known -> read(REGISTRY, Registry.class, known));
     }
 
     /**
      * Changes the registry atomically, and returns the result. The function runs again if another process has written
      * the registry in the meantime.
      */
-    public synchronized Registry update(UnaryOperator<Registry> change) throws ClusterException {
-        var stored = update(REGISTRY, Registry.class, Registry.EMPTY, registry, change);
-        registry = stored;
-        return stored == null ? Registry.EMPTY : stored.value();
+    public Registry update(UnaryOperator<Registry> change) throws ClusterException {
+        return registry.update(known -> update(REGISTRY, Registry.class, Registry.EMPTY, known, change));
     }
 
     /** Like {@link #update(UnaryOperator)}, but waits for a moment, to share one write with other threads. */
     public Registry updateInGroup(UnaryOperator<Registry> change) throws ClusterException, InterruptedException {
-        return group.update(this, change);
+        return registry.group().update(this, change);
     }
 
     /** Returns null if the document did not exist, and the change left it {@code empty}. */
@@ -119,7 +119,7 @@ public final class StateStore {
      */
     public static <T> Optional<T> readIfAllowed(ReplicatedCluster cluster, Reader<T> reader) throws ClusterException {
         try {
-            return Optional.of(reader.read(new StateStore(cluster.client())));
+            return Optional.of(reader.read(cluster.store()));
         } catch (ClusterException failed) {
             if (Failure.of(failed).code() == FailureCode.BLOCKED) {
                 return Optional.empty();

@@ -64,12 +64,10 @@ public final class CopyReopener {
 
     /** @param events receives a message for each copy that is reopened, or fails to reopen */
     public CopyReopener(ReplicatedCluster cluster, Selection selection, Consumer<String> events) {
-        // Use a separate ReplicatedCluster, because each one caches a single catalog and the replicator requests other
-        // names.
-        this.cluster = new ReplicatedCluster(cluster.client());
+        this.cluster = cluster.forOtherIndices();
         this.selection = selection;
         this.events = events;
-        store = new StateStore(cluster.client());
+        store = cluster.store();
     }
 
     /**

@@ -56,7 +56,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         @Nullable FollowedIndex back, @Nullable FollowedIndex own, @Nullable Instant copiedAsOf) {
 
     private StateStore sourceStore() {
-        return new StateStore(clusters.source().client());
+        return clusters.source().store();
     }
 
     private StateStore.@Nullable Stored<Position> readFork(int shard) throws ClusterException {

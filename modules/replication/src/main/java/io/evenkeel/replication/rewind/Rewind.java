@@ -16,7 +16,6 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.Parallel;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.CopyCreator;
 import io.evenkeel.replication.definition.RefusalCheck;
@@ -96,7 +95,7 @@ public final class Rewind {
         this.clusters = clusters;
         this.service = service;
         this.events = events;
-        var back = new StateStore(clusters.source().client()).readRegistry();
+        var back = clusters.source().store().readRegistry();
         rules = new RewindRules(new CatalogReader(clusters, selection, back.links().keySet()).read(), back);
     }
 
@@ -187,7 +186,7 @@ public final class Rewind {
     public RewindPlan plan(Collection<String> resync, Progress listener, ConcurrencyLimits.Work proceed)
             throws ClusterException, InterruptedException {
         progress = listener;
-        var last = rules.isTurning() ? new StateStore(clusters.source().client()).readReport(service) : null;
+        var last = rules.isTurning() ? clusters.source().store().readReport(service) : null;
         copiedAsOf = last == null ? null : last.findCompleteAsOf(rules.forward().selection());
         var steps = decide();
         int done = 0;
@@ -459,7 +458,7 @@ public final class Rewind {
     private void forgetBack(String name) throws ClusterException {
         var link = rules.findBack(name);
         if (link != null) {
-            new StateStore(clusters.source().client()).update(registry -> registry.replaceLink(name, link, null));
+            clusters.source().store().update(registry -> registry.replaceLink(name, link, null));
         }
     }
 }

@@ -31,7 +31,8 @@ public final class SeedRules {
      * The index that the target has under the name of the seed.
      *
      * @param mark the snapshot from which replication has restored it; null for any other index
-     * @param isBlocked whether it has a write block. Together with the mark, that shows that nothing has written to it
+     * @param isBlocked whether it has a write block. Together with the marker, that shows that nothing has written to
+     *     it
      */
     public record Occupant(IndexMetadata index, @Nullable String mark, boolean isBlocked) {}
 

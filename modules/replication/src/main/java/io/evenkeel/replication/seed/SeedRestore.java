@@ -188,7 +188,7 @@ record SeedRestore(Clusters clusters, String name) {
         if (occupant == null || !occupant.index().uuid().equals(seed.copyUuid())) {
             return;
         }
-        // Both settings go in one request. A block without the mark is therefore not the one of this seed.
+        // Both settings go in one request. A block without the marker is therefore not the one of this seed.
         if (seed.has(occupant.mark())) {
             var changes = JsonNodeFactory.instance.objectNode().putNull("index." + BLOCK).putNull("index." + MARK);
             clusters.target()

@@ -14,7 +14,6 @@ import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.Permit;
@@ -69,7 +68,7 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, R
     public ReplicationReading read(ClusterId cluster, InstantSource clock) {
         try {
             long unreplicated = new UnreplicatedStore(cluster(cluster)).count(id());
-            var report = new StateStore(cluster(cluster).client()).readReport(id());
+            var report = cluster(cluster).store().readReport(id());
             if (report == null) {
                 report = ReplicationReport.waiting(clock.instant(), ReplicationReading.State.COPYING,
                         "replication has not begun to copy, which is normal while Evenkeel starts");
@@ -103,11 +102,11 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, R
     public StoredDirection readDirection(ClusterId active) throws ClusterException {
         boolean hadWriter = false;
         for (var cluster : clusters.values()) {
-            hadWriter |= new StateStore(cluster.client()).readOwners().patterns().containsKey(id().value());
+            hadWriter |= cluster.store().readOwners().patterns().containsKey(id().value());
         }
         return new StoredDirection(
                 new CatalogReader(from(active, InstantSource.system()), selection(), Set.of()).read(),
-                new StateStore(cluster(active).client()).readRegistry(), hadWriter);
+                cluster(active).store().readRegistry(), hadWriter);
     }
 
     /** {@linkplain DefinitionCopy#adopt Hands definitions of the passive cluster over} to replication. */

@@ -9,7 +9,6 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.PrimaryShard;
-import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.cluster.StateStore.Stored;
 import io.evenkeel.replication.rules.FailureCode;
@@ -102,10 +101,8 @@ final class TargetCheck {
     private final Map<String, Deadline> nextRefresh = new HashMap<>();
 
     TargetCheck(Clusters clusters, Selection selection) {
-        // Use a separate ReplicatedCluster, because each one caches a single catalog and the replicator requests other
-        // names.
-        this.clusters =
-                new Clusters(clusters.source(), new ReplicatedCluster(clusters.target().client()), 1, clusters.clock());
+
+        this.clusters = new Clusters(clusters.source(), clusters.target().forOtherIndices(), 1, clusters.clock());
         this.selection = selection;
     }
 

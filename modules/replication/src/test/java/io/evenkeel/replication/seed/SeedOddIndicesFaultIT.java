@@ -213,7 +213,7 @@ final class SeedOddIndicesFaultIT extends ShopFixture {
         // A restore archives a setting that the cluster does not know, as an upgrade does.
         var restored = Indices.send(shop.url(PRIMARY), "POST", snapshot + "/_restore?wait_for_completion=true",
                 shop.expand("{'index_settings': {'index.removed_plugin.enabled': true}}"));
-        assumeTrue(restored.statusCode() == 200, restored.body());
+        assertThat(restored.statusCode()).as(restored.body()).isEqualTo(200);
         assertThat(readSetting(PRIMARY, "@", "archived.index.removed_plugin.enabled")).isEqualTo("true");
 
         assertSeedsAndFollows();

@@ -15,7 +15,7 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import io.evenkeel.replication.rules.SeedRules.Action;
 
-/** A process that seeds the index {@code @} from the primary, and takes its steps only when the test says so. */
+/** A process that seeds the index {@code @} from the primary, one step for each call of the test. */
 final class SeedSteps implements AutoCloseable {
 
     private final Shop shop;

@@ -59,10 +59,7 @@ final class Replications implements AutoCloseable {
     /** Starts replication immediately. */
     Replications(EvenkeelConfig config, WriterSettings settings, ProcessReadiness readiness, MeterRegistry registry) {
         serdes = new EventSerdes(config.registry().settings());
-        var services = WriterSetup.replicated(config)
-                .stream()
-                .map(policy -> WriterSetup.forReplication(config, policy))
-                .toList();
+        var services = WriterSetup.forReplication(config);
         ownership = new Ownership(services, settings.kafka(), settings.topics());
         members = services.stream()
                 .map(service -> new Member(service,

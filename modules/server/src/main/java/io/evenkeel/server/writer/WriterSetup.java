@@ -1,5 +1,6 @@
 package io.evenkeel.server.writer;
 
+import io.evenkeel.replication.cluster.SharedRegistry;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
@@ -79,10 +80,21 @@ public final class WriterSetup {
      * caller closes the result.
      */
     public static ReplicatedService forReplication(EvenkeelConfig config, DecisionPolicy.Service service) {
+        return forReplication(config, service, new HashMap<>());
+    }
+
+    /** Connects all {@link #replicated} services for one process. The caller closes the results. */
+    static List<ReplicatedService> forReplication(EvenkeelConfig config) {
+        var registries = new HashMap<ClusterId, SharedRegistry>();
+        return replicated(config).stream().map(service -> forReplication(config, service, registries)).toList();
+    }
+
+    private static ReplicatedService forReplication(EvenkeelConfig config, DecisionPolicy.Service service,
+            Map<ClusterId, SharedRegistry> registries) {
         return connect(config, service,
                 id -> new ReplicatedCluster(new ClusterClient(manageAccess(config, id), id.value()),
                         new ReplicatedCluster.Bulks(target(config, id).auth(), target(config, id).compresses()),
-                        config.cluster(id).indexSettings()));
+                        config.cluster(id).indexSettings(), registries.computeIfAbsent(id, _ -> new SharedRegistry())));
     }
 
     /** Connects with the agents' credentials. The caller closes the result. */
