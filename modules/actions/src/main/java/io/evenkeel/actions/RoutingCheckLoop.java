@@ -1,5 +1,7 @@
 package io.evenkeel.actions;
 
+import java.util.stream.Gatherers;
+import java.util.Optional;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
@@ -45,6 +47,7 @@ public final class RoutingCheckLoop implements RestartingWorker.Task {
     private static final Duration SOON = Duration.ofSeconds(10);
     private static final Duration FOLLOWING = Duration.ofMinutes(10);
     private static final Duration BETWEEN_CALLS = Duration.ofSeconds(1);
+    private static final int FIRST_CHECKS_AT_ONCE = 10;
 
     private final List<RoutingCheck> rehearsals;
     private final Topics topics;
@@ -96,12 +99,31 @@ public final class RoutingCheckLoop implements RestartingWorker.Task {
         if (owner) {
             long now = System.nanoTime();
             boolean route53IsBusy = states.values().stream().anyMatch(ServiceStatus::isSwitching);
-            rehearsals.stream()
+            var due = rehearsals.stream()
                     .filter(rehearsal -> rehearsal.service().metric() != null || !route53IsBusy)
-                    .min(Comparator.comparingLong(rehearsal -> dueIn(rehearsal, now)))
                     .filter(rehearsal -> dueIn(rehearsal, now) <= 0)
-                    .ifPresent(this::check);
+                    .sorted(Comparator.comparingLong(rehearsal -> dueIn(rehearsal, now)))
+                    .toList();
+            chooseNext(due, states.keySet()).stream()
+                    .gather(Gatherers.mapConcurrent(FIRST_CHECKS_AT_ONCE, this::run))
+                    .forEach(result -> result.ifPresent(checked -> finish(checked.getKey(), checked.getValue())));
         }
+    }
+
+    /**
+     * Returns the checks to run now. Nothing replicates or protects a service until a check has found its active
+     * cluster, so such checks run together, and overlap their probes.
+     *
+     * @param due the longest overdue first
+     */
+    private static List<RoutingCheck> chooseNext(List<RoutingCheck> due, Set<ServiceId> withState) {
+        if (due.isEmpty() || withState.contains(due.getFirst().service().id())) {
+            return due.stream().limit(1).toList();
+        }
+        return due.stream()
+                .filter(rehearsal -> !withState.contains(rehearsal.service().id()))
+                .limit(FIRST_CHECKS_AT_ONCE)
+                .toList();
     }
 
     private long dueIn(RoutingCheck rehearsal, long now) {
@@ -124,26 +146,30 @@ public final class RoutingCheckLoop implements RestartingWorker.Task {
         }
     }
 
-    private void check(RoutingCheck rehearsal) {
+    /** Returns empty if the thread is interrupted. */
+    private Optional<Map.Entry<Service, TrafficCheck>> run(RoutingCheck rehearsal) {
         try {
-            var service = rehearsal.service().id();
-            var check = rehearsal.run(this::awaitTurn).check();
-            boolean first = !check.problems().isEmpty() && withProblems.add(service);
-            if (check.problems().isEmpty()) {
-                withProblems.remove(service);
-            }
-            boolean following = isFollowing(rehearsal.service());
-            if (!first || following) {
-                publish(check);
-            }
-            var usual = check.problems().isEmpty() ? EVERY : AFTER_PROBLEM;
-            long pause = (first || following || !states.containsKey(service) ? SOON : usual).toNanos();
-            var metric = rehearsal.service().metric();
-            nextNanos.put(service,
-                    System.nanoTime() + (metric == null ? pause : Math.min(pause, metric.publishEvery().toNanos())));
+            return Optional.of(Map.entry(rehearsal.service(), rehearsal.run(this::awaitTurn).check()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+            return Optional.empty();
         }
+    }
+
+    private void finish(Service service, TrafficCheck check) {
+        boolean first = !check.problems().isEmpty() && withProblems.add(service.id());
+        if (check.problems().isEmpty()) {
+            withProblems.remove(service.id());
+        }
+        boolean following = isFollowing(service);
+        if (!first || following) {
+            publish(check);
+        }
+        var usual = check.problems().isEmpty() ? EVERY : AFTER_PROBLEM;
+        long pause = (first || following || !states.containsKey(service.id()) ? SOON : usual).toNanos();
+        var metric = service.metric();
+        nextNanos.put(service.id(),
+                System.nanoTime() + (metric == null ? pause : Math.min(pause, metric.publishEvery().toNanos())));
     }
 
     private void publish(TrafficCheck check) {
@@ -156,7 +182,7 @@ public final class RoutingCheckLoop implements RestartingWorker.Task {
                 && status.since().plus(FOLLOWING).isAfter(Instant.now());
     }
 
-    private void awaitTurn() {
+    private synchronized void awaitTurn() {
         long wait = lastCallNanos + BETWEEN_CALLS.toNanos() - System.nanoTime();
         try {
             Thread.sleep(Duration.ofNanos(Math.max(0, wait)));

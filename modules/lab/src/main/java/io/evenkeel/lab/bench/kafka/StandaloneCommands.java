@@ -13,7 +13,7 @@ import java.util.Map;
 /** Runs commands in an installation. It uses the launcher, because its options for the JVM affect each figure. */
 record StandaloneCommands(StandaloneInstallation installation) {
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration LIMIT = Duration.ofMinutes(10);
     /** A failover then starts as soon as the cluster is FAILED. */
     private static final String DECISION = "failOverAfter: 0s, standbyHealthyFor: 5s, approval: []";
 
