@@ -67,6 +67,20 @@ public final class DecisionRules {
      */
     public static List<DecisionOutput> apply(DecisionState state, DecisionPolicy policy, DecisionInput input,
             Instant now) {
+        return apply(state, policy, input, now, true);
+    }
+
+    /**
+     * Like {@link #apply}, for a copy of the state from which only the decisions are read. It leaves out the fallback
+     * aliases and the readiness of the services, which no decision depends on, and which take most of the time.
+     */
+    public static List<DecisionOutput> simulate(DecisionState state, DecisionPolicy policy, DecisionInput input,
+            Instant now) {
+        return apply(state, policy, input, now, false);
+    }
+
+    private static List<DecisionOutput> apply(DecisionState state, DecisionPolicy policy, DecisionInput input,
+            Instant now, boolean judgesData) {
         var step = new DecisionStep(state, policy, now);
         step.attempt(() -> {
             new ServiceRules(step).followConfiguration();
@@ -78,7 +92,9 @@ public final class DecisionRules {
                 new Operations(step).publishRequests();
                 new SteeringRules(step).update();
                 new RewindPermitRules(step).update();
-                judgeData(step, input);
+                if (judgesData) {
+                    judgeData(step, input);
+                }
             }
         });
         return step.outputs();

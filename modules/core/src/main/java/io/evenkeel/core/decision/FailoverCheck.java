@@ -92,7 +92,7 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
             if (open != null) {
                 copy.put(open.undecided());
             }
-            return DecisionRules.apply(copy, policy, new DecisionInput.ClusterChanged(failed), now);
+            return DecisionRules.simulate(copy, policy, new DecisionInput.ClusterChanged(failed), now);
         }
     }
 

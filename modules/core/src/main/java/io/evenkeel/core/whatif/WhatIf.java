@@ -170,7 +170,7 @@ public final class WhatIf {
     }
 
     private void decide(DecisionInput input, Instant now, long since) {
-        for (var output : DecisionRules.apply(state, present.policies().decision(), input, now)) {
+        for (var output : DecisionRules.simulate(state, present.policies().decision(), input, now)) {
             if (output instanceof DecisionOutput.Decided(var decision)) {
                 events.add(new Decided(Duration.ofSeconds(since), decision));
             }
