@@ -1,9 +1,9 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.replication.seed.SeedProgress;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.evenkeel.core.facts.Tolerance;
 import io.evenkeel.replication.rules.Failure;
+import io.evenkeel.replication.seed.SeedProgress;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

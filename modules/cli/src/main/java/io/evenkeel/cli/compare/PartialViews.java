@@ -1,8 +1,8 @@
 package io.evenkeel.cli.compare;
 
-import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.cli.compare.CompareReport.Row;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.security.PartialView;
 import io.evenkeel.server.writer.ClusterPair;

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.replication;
 
-import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.evenkeel.cli.AuthOptions;
 import io.evenkeel.cli.BatchSizeOption;
@@ -12,6 +11,7 @@ import io.evenkeel.cli.OwnSettingsOptions;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;

@@ -1,6 +1,5 @@
 package io.evenkeel.cli.replication;
 
-import io.evenkeel.replication.seed.SeedProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -8,6 +7,7 @@ import io.evenkeel.cli.OutputOption;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.seed.SeedProgress;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package io.evenkeel.elasticsearch.compare;
 
-import io.evenkeel.elasticsearch.Concurrently;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.compare.DirectComparison.Names;
 import io.evenkeel.elasticsearch.definition.IndexGroup;

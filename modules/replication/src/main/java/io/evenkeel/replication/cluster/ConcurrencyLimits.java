@@ -1,10 +1,8 @@
 package io.evenkeel.replication.cluster;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import io.evenkeel.elasticsearch.ClusterCall;
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.elasticsearch.ClusterCall;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.rules.FailureCode;
@@ -13,6 +11,8 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Limits how much work one replication runs concurrently, which bounds its memory and the load on both clusters. Each

@@ -1,6 +1,5 @@
 package io.evenkeel.replication.cluster;
 
-import java.util.function.LongConsumer;
 import static java.util.Objects.requireNonNullElse;
 
 import io.evenkeel.elasticsearch.ClusterException;
@@ -13,6 +12,7 @@ import io.evenkeel.replication.rules.ShardListing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,13 +1,11 @@
 package io.evenkeel.replication.definition;
 
-import io.evenkeel.elasticsearch.client.ClusterResponse;
-import java.util.HashSet;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.client.ClusterResponse;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.AliasRules;
@@ -18,8 +16,10 @@ import io.evenkeel.replication.rules.PendingAlias;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;

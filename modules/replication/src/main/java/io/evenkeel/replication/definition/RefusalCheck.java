@@ -1,8 +1,8 @@
 package io.evenkeel.replication.definition;
 
-import io.evenkeel.replication.cluster.RepositoryCheck;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.RepositoryCheck;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.EffectiveSettings;

@@ -1,6 +1,5 @@
 package io.evenkeel.replication.rules;
 
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;

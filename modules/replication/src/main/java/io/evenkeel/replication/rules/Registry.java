@@ -1,15 +1,15 @@
 package io.evenkeel.replication.rules;
 
-import java.util.Set;
-import java.time.Duration;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;

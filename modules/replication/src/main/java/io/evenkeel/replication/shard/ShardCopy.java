@@ -1,6 +1,5 @@
 package io.evenkeel.replication.shard;
 
-import java.util.function.LongConsumer;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
 import io.evenkeel.elasticsearch.index.DocumentId;
@@ -31,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.evenkeel.replication.seed;
 
-import io.evenkeel.replication.rules.FailureCode;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -10,6 +9,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.SeedRules.Action;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;

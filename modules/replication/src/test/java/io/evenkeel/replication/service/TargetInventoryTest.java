@@ -1,7 +1,5 @@
 package io.evenkeel.replication.service;
 
-import io.evenkeel.replication.IndexStatus;
-import io.evenkeel.replication.seed.SeedProgress;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -15,6 +13,7 @@ import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.time.Gaps;
 import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Claims;
@@ -27,6 +26,7 @@ import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.seed.SeedProgress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.evenkeel.replication.testing;
 
-import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterAccess;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.Pace;

@@ -1,9 +1,8 @@
 package io.evenkeel.server.access;
 
-import io.evenkeel.core.cluster.ClusterId;
-import java.util.function.Function;
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.IndexPattern;
@@ -17,6 +16,7 @@ import io.evenkeel.server.config.Writes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**

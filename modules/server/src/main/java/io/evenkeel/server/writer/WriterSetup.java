@@ -1,6 +1,5 @@
 package io.evenkeel.server.writer;
 
-import io.evenkeel.replication.cluster.SharedRegistry;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
@@ -13,6 +12,7 @@ import io.evenkeel.events.kafka.KafkaSettings;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.TlsTrust;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.cluster.SharedRegistry;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.config.Writes;

@@ -1,12 +1,12 @@
 package io.evenkeel.writer.restore;
 
-import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.evenkeel.core.text.UrlText;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
 import io.evenkeel.writer.WriteFailure;
 import io.evenkeel.writer.WriteFailureException;
 import java.time.Duration;
