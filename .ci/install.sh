@@ -28,6 +28,7 @@ is_full() { [ -n "${EVENKEEL_FULL_TESTS:-}" ]; }
 # OpenSearch 2 does not run on JDK 25.
 ! is_full || [[ $(update-alternatives --list java 2>/dev/null) == *-17-* ]] || missing+=(openjdk-17-jre-headless)
 ! is_full || compgen -G '/usr/lib/*/rsyslog/omkafka.so' >/dev/null || missing+=(rsyslog-kafka)
+! is_full || compgen -G '/usr/lib/*/rsyslog/omelasticsearch.so' >/dev/null || missing+=(rsyslog-elasticsearch)
 need haproxy haproxy
 need nginx nginx-light
 need nft nftables

@@ -188,6 +188,8 @@ official-image() {
   point "two clusters start from Elastic's image" stack up -d elasticsearch-primary elasticsearch-standby
   point 'replication copies what needs the modules that our test build lacks' \
     deploy/verify/replicate-modules.sh http://127.0.0.1:9200 http://127.0.0.1:9201
+  point 'a real ILM policy runs only in the primary' \
+    deploy/verify/replicate-lifecycle.sh http://127.0.0.1:9200 http://127.0.0.1:9201
   down
 }
 

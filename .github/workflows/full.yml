@@ -61,7 +61,7 @@ jobs:
 
   # These need Docker and the public images:
   #   compose         docker compose up, a reboot and a failover
-  #   official-image  replication between two clusters from Elastic's image, which has all modules
+  #   official-image  replication between two clusters from Elastic's image, which has all modules and ILM
   #   confluent       a round trip with Confluent's Java serializer and its registry
   docker:
     runs-on: ubuntu-24.04

@@ -9,6 +9,7 @@ import io.evenkeel.core.decision.BlockDuty;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -115,15 +116,15 @@ public final class WriteBlockReconciler implements AutoCloseable {
     }
 
     private void blockIfWritable(ServiceStatus status) {
-        var patterns = BlockDuty.indices(service, status);
-        var found = client.readBlocked(patterns);
+        var entries = BlockDuty.indices(service, status);
+        var found = client.readBlocked(entries);
         // A cluster that is down has its own alert.
         if (found instanceof CallResult.Done || found instanceof CallResult.NoResponse) {
             blocking = null;
             backoff = PAUSE;
             return;
         }
-        String problem = found instanceof CallResult.NotDone ? block(status, patterns) : found.detail();
+        String problem = found instanceof CallResult.NotDone ? block(status, entries) : found.detail();
         blocking = problem == null ? null : failed(blocking, RunProblems.cannotBlock(service.id(), cluster, problem));
         blockAt = now() + backoff.toNanos();
         var doubled = backoff.multipliedBy(2);
@@ -131,7 +132,7 @@ public final class WriteBlockReconciler implements AutoCloseable {
     }
 
     /** Returns what has prevented the block. Null if it is set, or if it is not wanted after all. */
-    private @Nullable String block(ServiceStatus status, List<String> patterns) {
+    private @Nullable String block(ServiceStatus status, List<DirectIndex> entries) {
         if (isStopped(status) || !isStillDue(status)) {
             return null;
         }
@@ -152,7 +153,7 @@ public final class WriteBlockReconciler implements AutoCloseable {
         if (isStopped(status) || !isUnchanged(status)) {
             return null;
         }
-        return log(client.block(patterns), true);
+        return log(client.block(entries), true);
     }
 
     private boolean isStopped(ServiceStatus status) {

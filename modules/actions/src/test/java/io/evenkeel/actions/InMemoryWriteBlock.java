@@ -1,6 +1,8 @@
 package io.evenkeel.actions;
 
 import io.evenkeel.core.action.CallResult;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -15,13 +17,13 @@ final class InMemoryWriteBlock implements WriteBlockClient {
     CallResult refusal;
 
     @Override
-    public CallResult readBlocked(List<String> patterns) {
-        return found(blocked.containsAll(patterns));
+    public CallResult readBlocked(List<DirectIndex> entries) {
+        return found(blocked.containsAll(new DirectIndices(entries).names()));
     }
 
     @Override
-    public CallResult block(List<String> patterns) {
-        return change(() -> blocked.addAll(patterns));
+    public CallResult block(List<DirectIndex> entries) {
+        return change(() -> blocked.addAll(new DirectIndices(entries).names()));
     }
 
     @Override

@@ -2,9 +2,10 @@ package io.evenkeel.elasticsearch;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
-import java.util.List;
+
 /** Reads several indices at a time, because a read of a small index mostly waits for round trips. */
 public final class Concurrently {
 

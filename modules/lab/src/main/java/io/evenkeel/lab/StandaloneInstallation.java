@@ -11,6 +11,7 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
@@ -57,7 +58,11 @@ public final class StandaloneInstallation implements AutoCloseable {
 
     /** Like {@link #StandaloneInstallation()}, with this heap for each node, in MiB. */
     public StandaloneInstallation(int heapMb) throws IOException {
-        var distribution = ElasticsearchDistribution.unpack(processes.directory());
+        this(heapMb, Engine.ELASTICSEARCH_9);
+    }
+
+    StandaloneInstallation(int heapMb, Engine engine) throws IOException {
+        var distribution = ElasticsearchDistribution.unpack(processes.directory(), engine, List.of());
         int http = FreePorts.find(HOSTS);
         int transport = FreePorts.find(HOSTS);
         primary = new ElasticsearchNode(

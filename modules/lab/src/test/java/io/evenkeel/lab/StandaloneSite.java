@@ -15,7 +15,10 @@ import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.testkit.aws.AwsEndpoint;
 import io.evenkeel.testkit.dns.LabResolver;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
 import io.evenkeel.testkit.process.LabProcesses;
@@ -50,14 +53,14 @@ final class StandaloneSite implements AutoCloseable {
 
     private static final String FAST = "probe: {interval: 4s, timeout: 3500ms}, health: {minimumHealthy: 2s}";
 
-    private final StandaloneInstallation installation = new StandaloneInstallation();
+    private final StandaloneInstallation installation;
 
-    final LabProcesses processes = installation.processes();
-    final AwsEndpoint aws = installation.aws();
-    final Path directory = processes.directory().resolve("data");
-    final int apiPort = installation.apiPort();
-    final ElasticsearchNode primary = installation.primary();
-    final ElasticsearchNode standby = installation.standby();
+    final LabProcesses processes;
+    final AwsEndpoint aws;
+    final Path directory;
+    final int apiPort;
+    final ElasticsearchNode primary;
+    final ElasticsearchNode standby;
 
     /** The jars of another version of Evenkeel, which then runs the process and the commands. */
     private @Nullable Path jars;
@@ -76,6 +79,17 @@ final class StandaloneSite implements AutoCloseable {
 
     /** @param jars as for {@link #use} */
     StandaloneSite(String indices, @Nullable Path jars) throws IOException {
+        this(indices, jars, Engine.ELASTICSEARCH_9);
+    }
+
+    StandaloneSite(String indices, @Nullable Path jars, Engine engine) throws IOException {
+        installation = new StandaloneInstallation(ElasticsearchNodeSpec.DEFAULT_HEAP_MB, engine);
+        processes = installation.processes();
+        aws = installation.aws();
+        directory = processes.directory().resolve("data");
+        apiPort = installation.apiPort();
+        primary = installation.primary();
+        standby = installation.standby();
         use(jars);
         processes.keepLogs();
         installation.addService("shop", "shop", indices);
@@ -234,6 +248,16 @@ final class StandaloneSite implements AutoCloseable {
         String address =
                 new LabResolver(installation.dns().address()).resolve(LabPlan.DNS_NAME).getFirst().getHostAddress();
         return address.equals(StandaloneInstallation.HOSTS.getFirst()) ? primary : standby;
+    }
+
+    /** Starts what the guide runs on each node, so that clients leave a cluster that has lost the traffic. */
+    void resetConnections(ElasticsearchNode node, ElasticsearchNode other) {
+        var words = Stream.concat(evenkeel().stream(),
+                Stream.of("reset-connections", LabPlan.DNS_NAME, "--http", node.url().getAuthority(), "--this",
+                        node.spec().host(), "--other", other.spec().host(), "--ttl", "1s", "--resolver",
+                        installation.resolver()));
+        String name = "reset-" + node.spec().name();
+        processes.start(new ChildCommand(name, words.toList(), Map.of(), processes.directory(), processes.log(name)));
     }
 
     /** Moves the traffic without Evenkeel. */

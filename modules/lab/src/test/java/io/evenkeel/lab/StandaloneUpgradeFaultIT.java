@@ -1,8 +1,5 @@
 package io.evenkeel.lab;
 
-import java.util.Map;
-import io.evenkeel.replication.rules.Seeds;
-import java.util.UUID;
 import static io.evenkeel.lab.StandaloneSite.LIMIT;
 import static io.evenkeel.lab.StandaloneSite.countWrites;
 import static io.evenkeel.lab.StandaloneSite.ids;
@@ -14,7 +11,10 @@ import io.evenkeel.admin.status.AlertRow;
 import io.evenkeel.admin.status.OverrideRow;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.operator.OperatorOverride;
+import io.evenkeel.elasticsearch.definition.Lifecycle;
 import io.evenkeel.replication.cluster.StoredJson;
+import io.evenkeel.replication.rules.Lifecycles;
+import io.evenkeel.replication.rules.Seeds;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.receiver.LabPager;
@@ -24,7 +24,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +104,10 @@ final class StandaloneUpgradeFaultIT {
                         new Seeds(Map.of(), List.of(new Seeds.Leftover("gone", "seeds", UUID.randomUUID(), "shop")))),
                 UTF_8);
         Indices.call(site.primary.url(), "PUT", "/evenkeel-replication/_doc/seeds", seeds);
+        String lifecycles = new String(
+                StoredJson.write(new Lifecycles(Map.of("logs", new Lifecycle(Lifecycle.Kind.ILM, "old", Map.of())))),
+                UTF_8);
+        Indices.call(site.primary.url(), "PUT", "/evenkeel-replication/_doc/lifecycles", lifecycles);
         restartWith(released);
 
         patiently().until(() -> site.run("rewind recover shop").output().contains("with-period"));
@@ -110,6 +116,8 @@ final class StandaloneUpgradeFaultIT {
         assertThat(countWrites(site.primary)).as("only the new write was copied").isEqualTo(copied + 3);
         assertOverridesAre(overrides);
         assertThat(Indices.call(site.primary.url(), "GET", "/evenkeel-replication/_source/seeds", "")).isEqualTo(seeds);
+        assertThat(Indices.call(site.primary.url(), "GET", "/evenkeel-replication/_source/lifecycles", ""))
+                .isEqualTo(lifecycles);
         assertThat(pagesOf(outage)).hasSize(1);
         assertThat(site.aws.journal().calls("UpdateHealthCheck")).hasSize(1);
 

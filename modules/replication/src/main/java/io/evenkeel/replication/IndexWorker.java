@@ -1,6 +1,5 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.replication.seed.SeedProgress;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.time.Durations;
@@ -18,8 +17,8 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.OldAliases;
-import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
+import io.evenkeel.replication.seed.SeedProgress;
 import io.evenkeel.replication.shard.VersionChoice;
 import java.time.Duration;
 import java.time.Instant;
@@ -156,7 +155,7 @@ final class IndexWorker {
         syncedWrites = synced;
         var state = failure.isPresent() ? stateAfter(failure.get()) : stateDuring(step, progress);
         var followed = findCopy(step);
-        return new IndexStatus(Selection.label(name), state, progress, failure.orElse(null),
+        return new IndexStatus(name, state, progress, failure.orElse(null),
                 followed == null ? List.of() : followed.definition().differences(), seed,
                 state == State.SYNCING ? seeding.findAdvice(name) : null);
     }
@@ -318,12 +317,13 @@ final class IndexWorker {
      * Returns whether there is no reason to keep waiting for this index: either it has all writes from before this
      * process started, or it cannot catch up without an operator.
      */
-    boolean isSettled(Step step, IndexStatus status) {
+    boolean isSettled(Step step, IndexStatus status, boolean streamDiffers) {
         if (status.follows() && !isKept && copy != null && copy.awaitsVersions()) {
             return false;
         }
         return switch (status.state()) {
-            case SYNCING, FOLLOWING -> status.hasCaughtUpWith(aliasesSince) && !(wasResyncDue && needsResync(step));
+            case SYNCING, FOLLOWING ->
+                status.hasCaughtUpWith(aliasesSince) && !(wasResyncDue && (streamDiffers || needsResync(step)));
             case INCOMPLETE -> status.hasCaughtUpWith(aliasesSince) && !wasRunning && !mayResync;
             case DELETED -> step instanceof Step.AwaitSuccessor;
             case WAITING -> givesUp.hasPassed() || hasEffect(findFailure(step), Effect.WAIT);
@@ -332,8 +332,9 @@ final class IndexWorker {
         };
     }
 
-    void work(Step step, IndexStatus status, IndexRules rules) {
-        boolean differs = !status.differences().isEmpty() || needsResync(step);
+    /** @param streamDiffers whether the index belongs to a data stream that only a resync can make equal */
+    void work(Step step, IndexStatus status, IndexRules rules, boolean streamDiffers) {
+        boolean differs = streamDiffers || !status.differences().isEmpty() || needsResync(step);
         mayResync &= !status.follows() || differs;
         if (mayResync && (differs || hasEffect(findCause(step), Effect.STOP))) {
             change(() -> {

@@ -3,15 +3,18 @@ package io.evenkeel.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.definition.AccessComparison;
+import io.evenkeel.elasticsearch.definition.Lifecycle;
+import io.evenkeel.elasticsearch.definition.PolicyComparison;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
 import io.evenkeel.replication.definition.DefinitionCopy;
-import io.evenkeel.replication.definition.IsmPolicies;
 import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.definition.TemporaryTemplates;
+import io.evenkeel.replication.lifecycle.LifecycleSync;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode.Effect;
@@ -19,6 +22,8 @@ import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Syncs the metadata that does not belong to a single index: aliases, and what {@link DefinitionCopy} copies. It also
- * expires retired copies, and collects warnings about what replication does not copy.
+ * notes lifecycle policies, expires retired copies, and collects warnings about what replication does not copy.
  *
  * <p>
  * It runs at the end of each poll, on the polling thread of the {@link Replicator}. It sends requests only if a cluster
@@ -51,6 +56,7 @@ final class MetadataSync {
     private final Clusters clusters;
     private final Replicator.Settings settings;
     private final Consumer<String> events;
+    private final LifecycleSync lifecycles;
     private List<?> aliasesDoneFor = List.of();
     private List<?> restDoneFor = List.of();
     private Deadline notBefore = Deadline.after(Duration.ZERO);
@@ -69,6 +75,13 @@ final class MetadataSync {
         this.settings = settings;
         this.clusters = clusters;
         this.events = events;
+        lifecycles = new LifecycleSync(clusters, settings.retention(), events);
+    }
+
+    /** Call this before the steps of a poll start. */
+    void beforeCreation(IndexRules rules, Map<String, Step> steps) throws ClusterException {
+        lifecycles.noteNew(rules,
+                steps.keySet().stream().filter(name -> steps.get(name) instanceof Step.Create).toList());
     }
 
     /**
@@ -205,10 +218,15 @@ final class MetadataSync {
                 .stream()
                 .filter(name -> steps.get(name) instanceof Step.Follow || steps.get(name) instanceof Step.Close)
                 .toList();
-        new TemporaryTemplates(clusters.target()).removeLeftovers(
-                name -> steps.containsKey(name) && !(steps.get(name) instanceof Step.Create),
-                clusters.clock().instant());
         var result = new DefinitionCopy(clusters, rules.selection(), followed, false).copy(hasSourceLostData);
+        // A data stream can lose its temporary template only once it has another one.
+        var created = steps.keySet().stream().map(rules::label).collect(Collectors.toCollection(HashSet::new));
+        steps.forEach((name, step) -> {
+            if (step instanceof Step.Create) {
+                created.remove(rules.label(name));
+            }
+        });
+        new TemporaryTemplates(clusters.target()).removeLeftovers(created::contains, clusters.clock().instant());
         result.copied().forEach(path -> events.accept(path + ": copied"));
         result.deleted().forEach(path -> events.accept(path + ": deleted, as in the source"));
         currentPipelines = result.current();
@@ -216,8 +234,27 @@ final class MetadataSync {
 
         var found = new ArrayList<>(result.warnings());
         found.addAll(compareAccess());
-        found.addAll(IsmPolicies.findWarnings(clusters, rules.selection(), followed));
+        found.addAll(comparePolicies(lifecycles.run(rules)));
         warnings = found;
+    }
+
+    /** Describes the lifecycle policies that differ. For a service, {@code evenkeel run} compares them instead. */
+    private List<String> comparePolicies(Collection<Lifecycle> used) throws ClusterException {
+        if (!settings.isByHand()) {
+            return List.of();
+        }
+        var source = clusters.source();
+        var target = clusters.target();
+        try {
+            return describe(
+                    new PolicyComparison(source.client(), source.ownSettings(), target.client(), target.ownSettings())
+                            .compare(used));
+        } catch (ClusterException failed) {
+            if (Failure.of(failed).effect() == Effect.RETRY) {
+                throw failed;
+            }
+            return List.of("lifecycle policies are not compared: " + failed.getMessage());
+        }
     }
 
     /** Describes the users and roles that differ. For a service, {@code evenkeel run} compares them instead. */
@@ -233,8 +270,12 @@ final class MetadataSync {
             notCompared = access.notCompared();
             notCompared.forEach(what -> events.accept("Not compared: " + what));
         }
+        return describe(access.differences());
+    }
+
+    private static List<String> describe(List<DefinitionDifference> differences) {
         var lines = new ArrayList<String>();
-        for (var difference : access.differences()) {
+        for (var difference : differences) {
             lines.add(difference.describe(SOURCE, TARGET)
                     + ". Replication does not copy this. If the target needs it, change it there");
         }
@@ -253,16 +294,21 @@ final class MetadataSync {
                 .toList();
     }
 
+    List<String> caveats() {
+        return lifecycles.caveats();
+    }
+
     Optional<RetiredCopies.Capacity> capacity() {
-        return Optional.ofNullable(capacity);
+        var checked = capacity;
+        if (checked != null && checked.warning() == null) {
+            return Optional.of(new RetiredCopies.Capacity(lifecycles.findMissingRetention().orElse(null)));
+        }
+        return Optional.ofNullable(checked);
     }
 
     List<String> warnings() {
         var all = new ArrayList<>(warnings);
-        var checked = capacity;
-        if (checked != null && checked.warning() != null) {
-            all.add(checked.warning());
-        }
+        capacity().map(RetiredCopies.Capacity::warning).ifPresent(all::add);
         return all;
     }
 }

@@ -1,20 +1,22 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.replication.cluster.Pace;
-import io.evenkeel.replication.definition.SyncMethod;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.definition.CopyCloser;
 import io.evenkeel.replication.definition.CopyCreator;
 import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.RefusalCheck;
+import io.evenkeel.replication.definition.SyncMethod;
+import io.evenkeel.replication.lifecycle.LifecycleCheck;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,8 +54,8 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             @Nullable Failure failure, boolean usesSnapshot) {}
 
     /** Computes the plan without changing anything. It does not detect foreign writes; only a real run does. */
-    static Plan read(Clusters clusters, IndexRules rules, Pace pace, Predicate<String> mayResync, List<String> adopted)
-            throws ClusterException {
+    static Plan read(Clusters clusters, IndexRules rules, Pace pace, Map<String, Duration> retention,
+            Predicate<String> mayResync, List<String> adopted) throws ClusterException {
         var entries = new TreeMap<String, Entry>();
         var copied = new ArrayList<String>();
         var warnings = new ArrayList<String>();
@@ -79,7 +81,7 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
             if (source != null && (entry.action() == Action.CREATE || entry.action() == Action.RESYNC)) {
                 entry = withMethod(entry, clusters, source, pace, warnings::add);
             }
-            entries.put(entry.index(), entry);
+            entries.merge(entry.index(), entry, Plan::mergeGenerations);
             if (List.of(Action.CREATE, Action.CONTINUE, Action.CLOSED, Action.RESYNC).contains(entry.action())) {
                 copied.add(name);
             }
@@ -88,10 +90,22 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
         var definitions = new DefinitionCopy(clusters, rules.selection(), copied, true).afterAdopting(adopted)
                 .copy(hasSourceLostData);
         warnings.addAll(definitions.warnings());
+        rules.findStreamCaveats().forEach((stream, caveat) -> warnings.add(caveat.describe(stream)));
+        warnings.addAll(LifecycleCheck.predict(clusters, rules, retention));
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
+        excluded.removeAll(rules.selection().findNames(rules.source()));
         excluded.removeAll(rules.names());
-        return new Plan(List.copyOf(entries.values()), List.copyOf(excluded), definitions.copied(),
-                definitions.deleted(), definitions.problems(), warnings);
+        return new Plan(List.copyOf(entries.values()), excluded.stream().map(rules::label).distinct().toList(),
+                definitions.copied(), definitions.deleted(), definitions.problems(), warnings);
+    }
+
+    /** A data stream is one entry, with the action of the generation that needs the most attention. */
+    private static Entry mergeGenerations(Entry older, Entry newer) {
+        var order = List.of(Action.RESYNC, Action.STOP, Action.REFUSE, Action.WAIT, Action.CREATE, Action.CONTINUE,
+                Action.CLOSED, Action.RETIRE);
+        var worst = order.indexOf(older.action()) < order.indexOf(newer.action()) ? older : newer;
+        return new Entry(worst.index(), worst.action(), older.documents() + newer.documents(), worst.changedSettings(),
+                worst.failure(), false);
     }
 
     private static Entry readEntry(Clusters clusters, IndexRules rules, String name, long documents, boolean mayResync,
@@ -121,11 +135,11 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
         if (action == Action.RESYNC && source != null) {
             var refusal = new RefusalCheck(clusters).findForNewCopy(source);
             if (refusal.isPresent()) {
-                return new Entry(Selection.label(name), Action.REFUSE, documents, List.of(), refusal.get().failure(),
+                return new Entry(rules.label(name), Action.REFUSE, documents, List.of(), refusal.get().failure(),
                         false);
             }
         }
-        return new Entry(Selection.label(name), action, documents,
+        return new Entry(rules.label(name), action, documents,
                 action == Action.CONTINUE ? findChangedSettings(clusters, step) : List.of(), failure, false);
     }
 

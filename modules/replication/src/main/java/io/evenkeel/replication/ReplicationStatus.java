@@ -123,6 +123,10 @@ public record ReplicationStatus(@Nullable Instant polledAt, List<IndexStatus> in
         return new ReplicationStatus(polledAt, indices, retired, problems, warnings, failure, isSettledNow);
     }
 
+    ReplicationStatus withIndices(List<IndexStatus> next) {
+        return new ReplicationStatus(polledAt, next, retired, problems, warnings, failure, isSettled);
+    }
+
     ReplicationStatus failing(Failure reason, boolean hasGivenUp) {
         return new ReplicationStatus(polledAt, indices, retired, problems, warnings, reason, hasGivenUp);
     }

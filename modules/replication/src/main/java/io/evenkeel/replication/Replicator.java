@@ -1,12 +1,13 @@
 package io.evenkeel.replication;
 
-import io.evenkeel.elasticsearch.Concurrently;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.cluster.CatalogReader;
@@ -36,6 +37,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +95,10 @@ public final class Replicator implements AutoCloseable {
 
         @Nullable
         Boolean findKeepVersions(IndexMetadata source) {
-            return selection.findPattern(source).map(keepVersions::get).orElse(null);
+            // A data stream accepts no external versions.
+            return source.isBacking()
+                    ? Boolean.FALSE
+                    : selection.findPattern(source).map(keepVersions::get).orElse(null);
         }
 
         /**
@@ -122,6 +127,7 @@ public final class Replicator implements AutoCloseable {
     private final MetadataSync metadataSync;
     private final OwnerCheck owners;
     private final Seeding seeding;
+    private final GenerationsAhead ahead;
     private final OldAliases oldAliases = new OldAliases();
     private final PendingAliases pendingAliases;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -129,6 +135,7 @@ public final class Replicator implements AutoCloseable {
     private final Map<String, IndexWorker> workers = new TreeMap<>();
     private volatile ReplicationStatus status =
             new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), null, false);
+    private volatile List<IndexStatus> copies = List.of();
     private volatile @Nullable Poll lastPoll;
     private volatile @Nullable List<String> caveats;
     private boolean isFirstPoll = true;
@@ -146,6 +153,7 @@ public final class Replicator implements AutoCloseable {
         clusters = new Clusters(source, target, settings.pace().parallel(), clock);
         catalogs = new CatalogReader(clusters, settings.selection(), Set.of());
         owners = new OwnerCheck(clusters);
+        ahead = new GenerationsAhead(target);
         seeding = new Seeding(clusters, settings, threads, events);
         pendingAliases = new PendingAliases(clusters.source());
         metadataSync = new MetadataSync(clusters, settings, events);
@@ -159,7 +167,8 @@ public final class Replicator implements AutoCloseable {
     /** @param adopted the definitions that a dry run of {@link #adopt} has listed */
     public Plan plan(List<String> adopted) throws ClusterException {
         var rules = readRules();
-        return Plan.read(clusters, rules, settings.pace(), name -> mayResync(name, rules), adopted);
+        return Plan.read(clusters, rules, settings.pace(), settings.retention(), name -> mayResync(name, rules),
+                adopted);
     }
 
     /**
@@ -241,6 +250,11 @@ public final class Replicator implements AutoCloseable {
 
     public ReplicationStatus status() {
         return status;
+    }
+
+    /** Like {@link #status}, but it lists each generation of a data stream under its own name. */
+    public ReplicationStatus statusOfCopies() {
+        return status.withIndices(copies);
     }
 
     /** Returns the last successful poll, or empty before the first one. */
@@ -329,6 +343,7 @@ public final class Replicator implements AutoCloseable {
                 threads, events, isFirstPoll && mayResync(name, rules), now)));
 
         var early = each((name, _) -> rules.next(name, _ -> false));
+        metadataSync.beforeCreation(rules, early);
         seeding.poll(rules, early.values().stream().anyMatch(Step.Create.class::isInstance));
         var followed = new ArrayList<Step.Follow>();
         for (var step : early.values()) {
@@ -347,7 +362,7 @@ public final class Replicator implements AutoCloseable {
         stats.putAll(inSource);
         var kept = oldAliases.update(rules, stats, settings.permit()::aliasGrace, settings.permit().isSwitching(), now);
         var decisions = act(rules, name -> ready.getOrDefault(name, false), isSourceWhole, kept, now);
-        lastPoll = new Poll(now, rules, inSource, each((_, worker) -> worker.findFailedBySource()), status.indices(),
+        lastPoll = new Poll(now, rules, inSource, each((_, worker) -> worker.findFailedBySource()), copies,
                 settings.isByHand() ? List.of() : pendingAliases.update(rules, decisions, inSource));
         if (isFirstPoll && !settings.resync().isEmpty() && names.stream().noneMatch(name -> mayResync(name, rules))) {
             events.accept("Nothing to resync: no selected index matches " + String.join(", ", settings.resync()));
@@ -358,6 +373,10 @@ public final class Replicator implements AutoCloseable {
     /** Returns what it has decided about the aliases. */
     private List<AliasRules.Decision> act(IndexRules rules, Predicate<String> isReady, boolean isSourceWhole,
             OldAliases.Kept kept, Instant now) throws ClusterException {
+        var written = ahead.findWritten(rules);
+        var streamCaveats = rules.findStreamCaveats();
+        var differing = new HashSet<>(streamCaveats.keySet());
+        written.forEach(index -> differing.add(rules.label(index.index())));
         var steps = new TreeMap<String, Step>();
         var statuses = new TreeMap<String, IndexStatus>();
         boolean isSettled = seeding.isSettled();
@@ -366,31 +385,45 @@ public final class Replicator implements AutoCloseable {
             var step = kept.postpone(each.getKey(), rules.next(each.getKey(), isReady));
             worker.setKept(kept.copies().contains(each.getKey()));
             var own = worker.status(step);
-            isSettled &= worker.isSettled(step, own) && worker.isReady(own) == isReady.test(each.getKey());
+            boolean streamDiffers = differing.contains(rules.label(each.getKey()));
+            // The generations of a data stream are created in order, so a later one shares the fate of the next one.
+            if (!(step instanceof Step.Create) || isNext(each.getKey(), rules)) {
+                isSettled &= worker.isSettled(step, own, streamDiffers)
+                        && worker.isReady(own) == isReady.test(each.getKey());
+                worker.work(step, own, rules, streamDiffers);
+            }
             statuses.put(each.getKey(), own);
             steps.put(each.getKey(), switch (own.state()) {
                 case STOPPED -> new Step.Stop(requireNonNull(own.failure()));
                 case REFUSED -> new Step.Refuse(requireNonNull(own.failure()));
                 case SYNCING, FOLLOWING, INCOMPLETE, CLOSED, DELETED, WAITING -> step;
             });
-            worker.work(step, own, rules);
         }
         var aliases = new AliasRules(rules.source(), rules.target(), steps, isReady, kept.aliases());
         var decisions = aliases.decide();
         isSettled &= metadataSync.run(rules, aliases, decisions, statuses, isSourceWhole, isSettled && !hasSettled);
         hasSettled |= isSettled;
-        // Key the statuses by display name, which for the backing indices of a data stream is the name of that stream.
-        var byLabel = new TreeMap<String, IndexStatus>();
-        workers.forEach((name, worker) -> byLabel.put(Selection.label(name), requireNonNull(statuses.get(name))
+        var all = new ArrayList<>(written);
+        workers.forEach((name, worker) -> all.add(requireNonNull(statuses.get(name))
                 .withDifferences(metadataSync.describeOutdated(worker.pipelines(requireNonNull(steps.get(name)))))));
-        caveats = describeCaveats(steps);
-        status = new ReplicationStatus(now, List.copyOf(byLabel.values()), findRetired(rules), metadataSync.problems(),
-                findWarnings(rules), null, isSettled);
+        copies = List.copyOf(all);
+        caveats = describeCaveats(steps, streamCaveats);
+        status = new ReplicationStatus(now, StreamStatus.merge(all, rules::label), findRetired(rules),
+                metadataSync.problems(), findWarnings(rules), null, isSettled);
         return decisions;
     }
 
-    private @Nullable List<String> describeCaveats(Map<String, Step> steps) {
-        var described = new ArrayList<String>();
+    private static boolean isNext(String name, IndexRules rules) {
+        if (!BackingIndex.isName(name)) {
+            return true;
+        }
+        var next = rules.streams().findNext(rules.label(name));
+        return next.isEmpty() || next.get().name().equals(name);
+    }
+
+    private @Nullable List<String> describeCaveats(Map<String, Step> steps, Map<String, Caveat> ofStreams) {
+        var described = new ArrayList<>(metadataSync.caveats());
+        ofStreams.forEach((stream, caveat) -> described.add(caveat.describe(stream)));
         boolean isKnown = true;
         for (var each : workers.entrySet()) {
             var own = each.getValue().findCaveats(requireNonNull(steps.get(each.getKey())));
@@ -434,7 +467,9 @@ public final class Replicator implements AutoCloseable {
                 .stream()
                 .map(PerClusterSettings.Entry::pattern)
                 .distinct()
-                .filter(pattern -> rules.names().stream().noneMatch(name -> IndexPattern.matches(pattern, name)))
+                .filter(pattern -> rules.names()
+                        .stream()
+                        .noneMatch(name -> IndexPattern.matches(pattern, rules.label(name))))
                 .map(pattern -> "the per-cluster settings for " + pattern + " apply to no selected index")
                 .toList();
     }
@@ -448,7 +483,10 @@ public final class Replicator implements AutoCloseable {
     private boolean mayResync(String name, IndexRules rules) {
         var source = rules.source().indices().get(name);
         var aliases = source == null ? Set.<String>of() : source.aliases();
-        return settings.resync().stream().map(IndexPattern::parse).anyMatch(pattern -> pattern.selects(name, aliases));
+        return settings.resync()
+                .stream()
+                .map(IndexPattern::parse)
+                .anyMatch(pattern -> pattern.selects(rules.label(name), aliases));
     }
 
     /** Refreshes the copies, so that all copied documents become searchable. */

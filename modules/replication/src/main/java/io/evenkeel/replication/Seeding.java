@@ -1,30 +1,31 @@
 package io.evenkeel.replication;
 
-import java.util.stream.Stream;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.replication.definition.SyncMethod;
 import io.evenkeel.replication.rules.Definition;
-import java.time.Duration;
-import java.util.concurrent.Executor;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import io.evenkeel.replication.rules.Seeds;
 import io.evenkeel.replication.seed.SeedCleanup;
 import io.evenkeel.replication.seed.SeedProgress;
 import io.evenkeel.replication.seed.Seeder;
-import io.evenkeel.replication.rules.Seeds;
-import io.evenkeel.replication.definition.SyncMethod;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Runs the seeds of one {@link Replicator} in the background, and deletes their snapshots. A seed does not wait for
  * polls, because it must outlive both its source and its index. Thread-safe.

@@ -6,10 +6,8 @@ import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 import static io.evenkeel.replication.ReplicationStatus.Outcome.INCOMPLETE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.evenkeel.core.facts.DefinitionDifference;
-import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
@@ -255,14 +253,4 @@ final class ReplicateIndicesFaultIT extends ShopFixture {
                 .containsExactly(shop.name + "-plain");
     }
 
-    @Test
-    @Tag("long")
-    @Tag("replication")
-    void aDataStreamIsRefused() {
-        assumeTrue(clusters.engine(PRIMARY).isOpenSearch());
-        shop.call(PRIMARY, "PUT", "/_index_template/@", "{'index_patterns': ['@*'], 'data_stream': {}}");
-        shop.call(PRIMARY, "PUT", "/_data_stream/@", "");
-
-        replication.assertFails(FailureCode.UNSUPPORTED_INDEX);
-    }
 }

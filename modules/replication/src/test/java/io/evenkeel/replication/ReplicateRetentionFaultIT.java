@@ -248,21 +248,4 @@ final class ReplicateRetentionFaultIT extends ShopFixture {
         assertThat(listTemplates("index_template")).containsExactly("@-tmp");
     }
 
-    /** Case 244. The response is that of OpenSearch's documentation, because our builds lack the plugin. */
-    @Test
-    void anIndexWithAnIsmPolicyIsCopiedWithAWarning() throws IOException {
-        try (var proxy = new FaultyProxy(shop.source)) {
-            shop.source = proxy.url();
-            proxy.answers.put("/_plugins/_ism/explain", new FaultyProxy.Answer(200, shop
-                    .expand("""
-                            {'@-stays': {'index.plugins.index_state_management.policy_id': 'delete-old', 'enabled': true},
-                             '@-other': {'index.plugins.index_state_management.policy_id': null}, 'total_managed_indices': 1}""")));
-
-            assertThat(replication.catchUp().warnings()).filteredOn(warning -> warning.contains("ISM"))
-                    .singleElement()
-                    .asString()
-                    .contains(shop.name + "-stays", "delete-old");
-        }
-        shop.assertEqual("@-stays");
-    }
 }

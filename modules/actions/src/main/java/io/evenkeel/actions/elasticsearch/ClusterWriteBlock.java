@@ -3,6 +3,7 @@ package io.evenkeel.actions.elasticsearch;
 import io.evenkeel.actions.WriteBlockClient;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.text.ShellLine;
 import io.evenkeel.core.text.UrlText;
 import java.time.Duration;
@@ -37,15 +38,15 @@ public final class ClusterWriteBlock implements WriteBlockClient {
     }
 
     @Override
-    public CallResult readBlocked(List<String> patterns) {
-        return send(blocks -> blocks.writable(patterns).isEmpty()
+    public CallResult readBlocked(List<DirectIndex> entries) {
+        return send(blocks -> blocks.writable(entries).isEmpty()
                 ? new CallResult.Done(access.cluster() + " rejects writes")
                 : new CallResult.NotDone(access.cluster() + " accepts writes"));
     }
 
     @Override
-    public CallResult block(List<String> patterns) {
-        return change(blocks -> blocks.renew(patterns));
+    public CallResult block(List<DirectIndex> entries) {
+        return change(blocks -> blocks.renew(entries));
     }
 
     @Override

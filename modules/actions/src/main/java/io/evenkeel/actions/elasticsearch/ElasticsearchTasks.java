@@ -59,7 +59,7 @@ public final class ElasticsearchTasks implements ClusterTasks {
         var service = policies.apply(policyRevision).flatMap(policy -> policy.service(task.subject()));
         return switch (task.kind()) {
             case BLOCK_WRITES -> service.map(DecisionPolicy.Service::direct)
-                    .map(DirectIndices::names)
+                    .map(DirectIndices::entries)
                     .flatMap(indices -> effect(task, on -> blocks(on, task).readBlock(indices),
                             on -> blocks(on, task).block(indices)));
             case AWAIT_CATCH_UP ->

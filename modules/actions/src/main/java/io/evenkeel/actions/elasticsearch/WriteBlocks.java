@@ -7,14 +7,19 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.policy.IndexPattern;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.elasticsearch.index.Rollover;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -30,7 +35,6 @@ import java.util.stream.Gatherers;
 record WriteBlocks(ClusterSession session, ServiceId service) {
 
     private static final String BLOCK = "index.blocks.write";
-    private static final String BACKING_INDEX = ".ds-";
     /**
      * The maximum length of the index names in one URL path. Longer lists are split into several requests, because
      * Elasticsearch accepts only 4 KB in the first line of a request.
@@ -60,12 +64,12 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
      * setting appears before the shards have finished their in-flight writes. Only the response to {@link #block}
      * proves that they have finished.
      */
-    CallResult readBlock(List<String> patterns) {
+    CallResult readBlock(List<DirectIndex> entries) {
         try {
-            for (String pattern : patterns) {
-                if (blocks(List.of(pattern)).isEmpty()) {
+            for (var entry : entries) {
+                if (!entry.onlyAppends() && read(entry).isEmpty()) {
                     return new CallResult.Blocked(
-                            "the admin user sees no index " + pattern + " on " + session.cluster());
+                            "the admin user sees no index " + entry.name() + " on " + session.cluster());
                 }
             }
             return new CallResult.NotDone("Evenkeel has blocked " + note().read().size() + " indices so far");
@@ -78,26 +82,35 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
         }
     }
 
-    CallResult block(List<String> patterns) throws CallFailedException {
-        var blocks = blocks(patterns);
+    CallResult block(List<DirectIndex> entries) throws CallFailedException {
+        var blocks = blocks(entries);
         var own = addToNote(writable(blocks));
         var existing = own.stream().filter(blocks::containsKey).toList();
-        for (var indices : batches(existing.stream().filter(index -> !index.startsWith(BACKING_INDEX)).toList())) {
+        for (var indices : batches(existing.stream().filter(index -> !BackingIndex.isName(index)).toList())) {
             session.put(ClusterSession.path(indices) + "/_block/write", null);
         }
-        blockDataStreams(existing.stream().filter(index -> index.startsWith(BACKING_INDEX)).toList());
-        return new CallResult.Done(session.cluster() + " rejects writes to " + String.join(", ", patterns));
+        blockDataStreams(existing.stream().filter(BackingIndex::isName).toList());
+        return new CallResult.Done(describeBlock(entries, blocks));
     }
 
     /** Blocks the indices that accept writes. It needs no shard, so it also works while a cluster is recovering. */
-    CallResult renew(List<String> patterns) throws CallFailedException {
-        var blocks = blocks(patterns);
+    CallResult renew(List<DirectIndex> entries) throws CallFailedException {
+        var blocks = blocks(entries);
         var writable = writable(blocks);
         var _ = addToNote(writable);
         setLockedLast(blocks, writable, BooleanNode.TRUE);
         // A removal that has overtaken this call has deleted the note, and without it the block would stay for good.
         var _ = addToNote(writable);
-        return new CallResult.Done(session.cluster() + " rejects writes to " + String.join(", ", patterns));
+        return new CallResult.Done(describeBlock(entries, blocks));
+    }
+
+    private String describeBlock(List<DirectIndex> entries, Map<String, Blocks> blocks) {
+        if (blocks.isEmpty()) {
+            return session.cluster() + " has no index to block, apart from logs";
+        }
+        var names = entries.stream().filter(entry -> !entry.onlyAppends()).map(DirectIndex::name).toList();
+        return session.cluster() + " rejects writes to " + String.join(", ", names)
+                + (entries.stream().anyMatch(DirectIndex::isReplicated) ? ", apart from logs" : "");
     }
 
     /** Returns all indices of the note. */
@@ -148,11 +161,11 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
 
     CallResult unblock() throws CallFailedException {
         var own = note().read();
-        var blocks = blocks(own);
+        var blocks = readNamed(own);
         setLockedLast(blocks, blocked(blocks), NullNode.getInstance());
         note().write(List.of());
         // A renewal that has ended before the note was deleted relies on that note.
-        var renewed = blocked(blocks(own));
+        var renewed = blocked(readNamed(own));
         if (!renewed.isEmpty()) {
             var _ = addToNote(renewed);
             return new CallResult.NoResponse("another process has renewed the write block of " + session.cluster());
@@ -161,8 +174,8 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
     }
 
     /** Returns the indices that accept writes, such as a new index after a rollover. */
-    List<String> writable(List<String> patterns) throws CallFailedException {
-        return writable(blocks(patterns));
+    List<String> writable(List<DirectIndex> entries) throws CallFailedException {
+        return writable(blocks(entries));
     }
 
     /** Omits Evenkeel's own indices, such as the canary, which a wide pattern can match. */
@@ -179,24 +192,57 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
         return blocks.keySet().stream().filter(index -> requireNonNull(blocks.get(index)).hasWriteBlock()).toList();
     }
 
-    /** Returns the blocks of each index. Indices that do not exist are omitted. */
-    private Map<String, Blocks> blocks(Collection<String> expressions) throws CallFailedException {
+    /** Returns the blocks of each index of the entries that is not a replicated log. */
+    private Map<String, Blocks> blocks(List<DirectIndex> entries) throws CallFailedException {
         var blocks = new TreeMap<String, Blocks>();
-        var patterns = expressions.stream().map(IndexPattern::parse).toList();
-        // Read each pattern that has exclusions with its own request. In a combined request, its exclusions would also
-        // apply to the patterns before it.
-        for (var pattern : patterns.stream().filter(each -> !each.exclusions().isEmpty()).toList()) {
-            blocks.putAll(read(List.of(pattern.inclusion()), index -> pattern.excludes(streamOrIndex(index))));
-        }
-        for (var batch : batches(
-                patterns.stream().filter(each -> each.exclusions().isEmpty()).map(IndexPattern::inclusion).toList())) {
-            blocks.putAll(read(batch, _ -> false));
-        }
+        visit(entries, blocks::put, _ -> {});
         return blocks;
     }
 
-    private static String streamOrIndex(String index) {
-        return index.startsWith(BACKING_INDEX) ? Rollover.stem(index.substring(BACKING_INDEX.length())) : index;
+    /** Returns the replicated indices that get no block, because their shippers may drop a rejected line. */
+    Set<String> findLogs(List<DirectIndex> entries) throws CallFailedException {
+        var logs = new TreeSet<String>();
+        visit(entries, (_, _) -> {}, logs::add);
+        return logs;
+    }
+
+    /** The first entry that selects an index decides, as in replication. */
+    private void visit(List<DirectIndex> entries, BiConsumer<String, Blocks> others, Consumer<String> logs)
+            throws CallFailedException {
+        var seen = new HashSet<String>();
+        for (var entry : entries) {
+            for (var index : read(entry).entrySet()) {
+                if (!seen.add(index.getKey())) {
+                    continue;
+                }
+                if (entry.onlyAppends() || (entry.isReplicated() && BackingIndex.isName(index.getKey()))) {
+                    logs.accept(index.getKey());
+                } else {
+                    others.accept(index.getKey(), index.getValue());
+                }
+            }
+        }
+    }
+
+    /**
+     * Each entry needs its own request. In a combined one, its exclusions would also apply to the patterns before it.
+     */
+    private Map<String, Blocks> read(DirectIndex entry) throws CallFailedException {
+        var pattern = entry.pattern();
+        return read(List.of(pattern.inclusion()),
+                index -> BackingIndex.isName(index)
+                        ? pattern.excludes(BackingIndex.streamOrIndex(index))
+                                || pattern.excludes(Rollover.stem(index.substring(BackingIndex.PREFIX.length())))
+                        : pattern.excludes(index));
+    }
+
+    /** Indices that do not exist are omitted. */
+    private Map<String, Blocks> readNamed(Collection<String> indices) throws CallFailedException {
+        var blocks = new TreeMap<String, Blocks>();
+        for (var batch : batches(indices)) {
+            blocks.putAll(read(batch, _ -> false));
+        }
+        return blocks;
     }
 
     private Map<String, Blocks> read(List<String> patterns, Predicate<String> isExcluded) throws CallFailedException {

@@ -9,6 +9,7 @@ import io.evenkeel.actions.GenerationStore.Generation;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
@@ -48,7 +49,7 @@ final class ClusterWriteBlockFaultIT {
 
     private static final String HOST = "127.0.47.2";
     private static final ServiceId SERVICE = new ServiceId("shop");
-    private static final List<String> ORDERS = List.of("orders-*");
+    private static final List<DirectIndex> ORDERS = external("orders-*");
     private static final String ADMIN_KEY = """
             {'name': 'admin', 'role_descriptors': {'admin': {'cluster': ['monitor', 'manage_index_templates'],
              'indices': [{'names': ['orders-*', 'live', 'e*', 'logs-*'], 'privileges': ['manage', 'read']},
@@ -119,10 +120,16 @@ final class ClusterWriteBlockFaultIT {
         return response.statusCode() == 201;
     }
 
-    private void block(List<String> patterns) {
-        assertThat(fence.readBlocked(patterns)).isInstanceOf(CallResult.NotDone.class);
-        assertThat(fence.block(patterns)).isInstanceOf(CallResult.Done.class);
-        assertThat(fence.readBlocked(patterns)).isInstanceOf(CallResult.Done.class);
+    private static List<DirectIndex> external(String... patterns) {
+        return Stream.of(patterns)
+                .map(pattern -> new DirectIndex(pattern, "@timestamp", Duration.ofMinutes(1)))
+                .toList();
+    }
+
+    private void block(List<DirectIndex> entries) {
+        assertThat(fence.readBlocked(entries)).isInstanceOf(CallResult.NotDone.class);
+        assertThat(fence.block(entries)).isInstanceOf(CallResult.Done.class);
+        assertThat(fence.readBlocked(entries)).isInstanceOf(CallResult.Done.class);
     }
 
     private void unblock() {
@@ -142,7 +149,7 @@ final class ClusterWriteBlockFaultIT {
         });
         await().until(() -> acknowledged.get() > 3);
 
-        block(List.of("live"));
+        block(external("live"));
 
         assertThat(writing).succeedsWithin(Duration.ofSeconds(5));
         call("POST", "/live/_refresh", "");
@@ -183,9 +190,23 @@ final class ClusterWriteBlockFaultIT {
         var names = List.of("logs-1", "logs-tmp", "logs-stream");
         assertThat(names).allMatch(ClusterWriteBlockFaultIT::accepts);
 
-        block(List.of("logs-*,-logs-tmp,-logs-stream"));
+        block(external("logs-*,-logs-tmp,-logs-stream"));
 
         assertThat(names.stream().filter(ClusterWriteBlockFaultIT::accepts)).containsExactly("logs-tmp", "logs-stream");
+    }
+
+    @Test
+    void itSparesReplicatedLogs() {
+        call("PUT", "/_index_template/app", "{'index_patterns': ['logs-app'], 'data_stream': {}, 'priority': 999}");
+        var names = List.of("logs-app", "logs-daily-1", "orders-1");
+        assertThat(names).allMatch(ClusterWriteBlockFaultIT::accepts);
+        var lag = Duration.ofMinutes(1);
+
+        block(List.of(DirectIndex.replicated("logs-app", lag), new DirectIndex("logs-daily-*", null, lag, false, true),
+                DirectIndex.replicated("orders-*", lag)));
+
+        assertThat(names.stream().filter(ClusterWriteBlockFaultIT::accepts)).containsExactly("logs-app",
+                "logs-daily-1");
     }
 
     @Test
@@ -195,7 +216,7 @@ final class ClusterWriteBlockFaultIT {
         assertThat(store.read()).isEmpty();
         store.write(new Generation(1, "first", "host"));
 
-        block(List.of("e*"));
+        block(external("e*"));
 
         var second = new Generation(2, "second", "host");
         store.write(second);
@@ -267,7 +288,7 @@ final class ClusterWriteBlockFaultIT {
     @Test
     void thePrintedCommandRemovesItEvenIfAnEntryOrAnExclusionMatchesNothing() throws Exception {
         var patterns = List.of("orders-none-*", "orders-*,-orders-tmp-*,-orders-9");
-        block(patterns);
+        block(external(patterns.toArray(String[]::new)));
         String login = "curl() { command curl -sSk --noproxy '*' -u %s:%s \"$@\"; }; ".formatted(NodeCredentials.USER,
                 NodeCredentials.PASSWORD);
 

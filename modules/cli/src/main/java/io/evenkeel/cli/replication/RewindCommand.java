@@ -127,7 +127,10 @@ public final class RewindCommand implements Callable<Integer> {
         // After a crash, the only remaining work may be to remove the old replication links.
         boolean hasWork = rewind.isTurning() || !plan.indices().isEmpty();
         options.print(hasWork
-                ? active + " is active. This changes only " + passive + "."
+                ? active + " is active. This changes only " + passive
+                        + (plan.indices().stream().anyMatch(entry -> entry.carried() > 0)
+                                ? ", and adds log lines to " + active + "."
+                                : ".")
                 : "Nothing to rewind: " + passive
                         + " has no writes of its own. To resync a stopped index, add --resync NAME.");
         print(plan, active);
@@ -175,8 +178,13 @@ public final class RewindCommand implements Callable<Integer> {
     private void print(RewindPlan plan, ClusterId active) {
         var table = new TextTable("INDEX", "PLAN");
         plan.indices().forEach(entry -> table.row(entry.index(), switch (entry.action()) {
-            case REWIND -> "save and undo " + Counts.exact(entry.undone(), "unreplicated write")
-                    + (entry.reason() == null ? "" : ": " + entry.reason());
+            case REWIND,
+                    DRAIN ->
+                (entry.carried() == 0
+                        ? ""
+                        : "carry " + Counts.exact(entry.carried(), "log line") + " over to " + active + ", and ")
+                        + "save and undo " + Counts.exact(entry.undone(), "unreplicated write")
+                        + (entry.reason() == null ? "" : ": " + entry.reason());
             case RESYNC -> "keep " + Counts.exact(entry.undone(), "document") + " as a hidden index, and copy what "
                     + active + " has: " + entry.reason();
         }));

@@ -36,7 +36,7 @@ public record ReplicationProblems(ServiceId service) {
     }
 
     /**
-     * Reports or resolves RetiredCopiesGrowing: the copies of deleted indices are filling the passive cluster.
+     * Reports or resolves RetiredCopiesGrowing: the copies of deleted indices never expire.
      *
      * @param warning null if the passive cluster has enough capacity, or if all such copies expire
      */
@@ -46,7 +46,7 @@ public record ReplicationProblems(ServiceId service) {
                 ? ProblemReported.resolved(name, source(), "the copies of deleted indices expire, or have enough room")
                 : ProblemReported
                         .firing(name, source(), Severity.WARN,
-                                "copies of deleted indices are filling the passive cluster of service " + service,
+                                "copies of deleted indices will fill the passive cluster of service " + service,
                                 List.of(warning), null)
                         .withLabel(Labels.SERVICE, service.value());
     }
@@ -70,6 +70,29 @@ public record ReplicationProblems(ServiceId service) {
         return ProblemReported
                 .firing(name, source, Severity.WARN,
                         "the copies of service " + service + " may answer differently than their source", lines, null)
+                .withLabel(Labels.SERVICE, service.value());
+    }
+
+    /**
+     * Reports or resolves CleanupOverdue for lifecycle policies that have not followed the traffic.
+     *
+     * @param problems why each policy is off in the active cluster, or on in the passive one
+     */
+    public ProblemReported policies(List<String> problems) {
+        var name = AlertName.CLEANUP_OVERDUE;
+        String source = source() + "/policies";
+        if (problems.isEmpty()) {
+            return ProblemReported.resolved(name, source,
+                    "no lifecycle policy of service " + service + " waits to be switched");
+        }
+        var lines = new ArrayList<>(problems.subList(0, Math.min(problems.size(), CAVEATS_NAMED)));
+        if (problems.size() > CAVEATS_NAMED) {
+            lines.add("The same applies to " + (problems.size() - CAVEATS_NAMED) + " more");
+        }
+        lines.add("Evenkeel keeps trying. An index without its policy is neither rolled over nor deleted");
+        return ProblemReported
+                .firing(name, source, Severity.WARN,
+                        "lifecycle policies of service " + service + " have not followed the traffic", lines, null)
                 .withLabel(Labels.SERVICE, service.value());
     }
 

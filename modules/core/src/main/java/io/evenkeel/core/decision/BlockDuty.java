@@ -40,12 +40,15 @@ public enum BlockDuty {
         };
     }
 
-    /** Returns the patterns to block. A fence spares external indices, because another tool must update them. */
-    public static List<String> indices(Service service, ServiceStatus status) {
+    /**
+     * Returns the entries to block, apart from their logs. A fence spares external indices, because another tool must
+     * update them.
+     */
+    public static List<DirectIndex> indices(Service service, ServiceStatus status) {
         var direct = service.direct();
         if (status.writeBlock() == BlockState.SWITCH && direct != null) {
-            return direct.names();
+            return direct.entries();
         }
-        return service.replicated().stream().map(DirectIndex::name).toList();
+        return service.replicated();
     }
 }

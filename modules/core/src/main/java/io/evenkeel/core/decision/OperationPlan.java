@@ -1,5 +1,7 @@
 package io.evenkeel.core.decision;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
@@ -9,6 +11,8 @@ import io.evenkeel.core.decision.gate.Gates;
 import io.evenkeel.core.decision.gate.UnblockGates;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
+import io.evenkeel.core.facts.CopiedIndices;
+import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.operator.Instruction;
 import io.evenkeel.core.operator.OperatorCommand;
 import io.evenkeel.core.operator.OperatorOverride;
@@ -179,17 +183,45 @@ public record OperationPlan(GateContext.@Nullable Manual context, Instruction.St
             warnings.add("Writes may be lost: nothing is blocked or awaited, because " + unblocked.get() + ".");
         }
         if (steps.contains(OperationStep.BLOCKING_WRITES)) {
+            warnings.addAll(describeRetries(move));
             warnings.add("After the switch, " + move.from() + " rejects writes and replication until: " + unblock);
         }
         if (unblocked.isPresent() && !move.service().replicated().isEmpty()) {
             warnings.add("After the switch, Evenkeel fences " + move.from()
-                    + ": its replicated indices reject writes until applications have left it.");
+                    + ": its replicated indices reject writes until applications have left it. Logs are not blocked.");
         }
         var gates = Gates.answers(move);
         if (gates.stream().anyMatch(gate -> gate.gate() == GateName.CATCH_UP && !gate.isYes())) {
             move.describeRepair().ifPresent(warnings::add);
         }
         return new OperationPlan(move, start, gates, steps, warnings);
+    }
+
+    /** Names the entries whose writes the switch rejects for a moment, and those that it never blocks. */
+    private static List<String> describeRetries(GateContext.ManualSwitch move) {
+        var appendOnly = move.state()
+                .comparisons()
+                .replication(move.service(), move.to())
+                .map(known -> known.reading().data())
+                .map(ReplicatedData::indices)
+                .map(CopiedIndices::appendOnly)
+                .orElse(List.of());
+        var blocked = new ArrayList<String>();
+        var logs = new ArrayList<String>();
+        for (var entry : requireNonNull(move.service().direct()).entries()) {
+            (entry.onlyAppends() || appendOnly.contains(entry.pattern().inclusion()) ? logs : blocked)
+                    .add(entry.name());
+        }
+        var lines = new ArrayList<String>();
+        if (!blocked.isEmpty()) {
+            lines.add("Writers to " + String.join(", ", blocked) + " get HTTP 403 until they reach " + move.to()
+                    + ", and must retry.");
+        }
+        if (!logs.isEmpty()) {
+            lines.add("The logs in " + String.join(", ", logs)
+                    + " are not blocked. The rewind carries their last lines over to " + move.to() + ".");
+        }
+        return lines;
     }
 
     private static GateAnswer force(GateAnswer gate, OperatorCommand command) {

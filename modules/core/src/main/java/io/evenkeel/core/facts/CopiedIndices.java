@@ -5,8 +5,10 @@ import static java.util.Objects.requireNonNull;
 import io.evenkeel.core.facts.ReplicatedData.Cause;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param worst at most {@value #LISTED} indices, worst first
  * @param total the number of all selected indices
  * @param versioned at most {@value #LISTED} of the indices whose copies get their external versions
+ * @param appendOnly at most {@value #LISTED} of the entries that have only logs, so that no switch blocks them
  */
-public record CopiedIndices(List<Index> worst, int total, @Nullable List<String> versioned) {
+public record CopiedIndices(List<Index> worst, int total, @Nullable List<String> versioned,
+        @Nullable List<String> appendOnly) {
 
     public static final int LISTED = 20;
 
@@ -41,11 +45,34 @@ public record CopiedIndices(List<Index> worst, int total, @Nullable List<String>
         public Index {
             requireNonNull(name);
         }
+
+        /** Adds another generation of the same data stream. */
+        private Index plus(Index other) {
+            var worst = Collections.min(List.of(this, other), WORST_FIRST);
+            var oldest = completeAsOf == null || other.completeAsOf == null
+                    ? null
+                    : Collections.min(List.of(completeAsOf, other.completeAsOf));
+            return new Index(name, documents + other.documents, uncopied + other.uncopied, oldest, worst.flaw);
+        }
     }
 
     public CopiedIndices {
         worst = List.copyOf(worst);
         versioned = versioned == null ? List.of() : versioned.stream().limit(LISTED).toList();
+        appendOnly = appendOnly == null ? List.of() : appendOnly.stream().limit(LISTED).toList();
+    }
+
+    public CopiedIndices(List<Index> worst, int total, @Nullable List<String> versioned) {
+        this(worst, total, versioned, null);
+    }
+
+    @Override
+    public List<String> appendOnly() {
+        return requireNonNull(appendOnly);
+    }
+
+    public CopiedIndices withAppendOnly(List<String> entries) {
+        return new CopiedIndices(worst, total, versioned, entries);
     }
 
     @Override
@@ -54,10 +81,12 @@ public record CopiedIndices(List<Index> worst, int total, @Nullable List<String>
     }
 
     public CopiedIndices withVersioned(List<String> names) {
-        return new CopiedIndices(worst, total, names);
+        return new CopiedIndices(worst, total, names, appendOnly);
     }
 
-    public static CopiedIndices of(List<Index> all) {
+    /** Indices with the same name are the generations of one data stream. */
+    public static CopiedIndices of(List<Index> indices) {
+        var all = indices.stream().collect(Collectors.toMap(Index::name, index -> index, Index::plus)).values();
         return new CopiedIndices(all.stream().sorted(WORST_FIRST).limit(LISTED).toList(), all.size(), null);
     }
 
@@ -65,6 +94,6 @@ public record CopiedIndices(List<Index> worst, int total, @Nullable List<String>
         return new CopiedIndices(worst.stream()
                 .map(index -> new Index(index.name(), index.documents(), index.uncopied(),
                         index.completeAsOf() == null ? null : index.completeAsOf().plus(offset), index.flaw()))
-                .toList(), total, versioned);
+                .toList(), total, versioned, appendOnly);
     }
 }

@@ -185,6 +185,11 @@ public record ReplicatedData(Instant checkedAt, List<Lag> lags, List<Flaw> flaws
             return new Flaw(cause, index, missing, documents, next, undeleted, foreignWrites);
         }
 
+        /** Returns the flaw under the name by which clients know the index, such as that of its data stream. */
+        public Flaw about(String name, boolean nextHasAlias) {
+            return new Flaw(cause, name, missing, documents, nextHasAlias, undeleted, foreignWrites);
+        }
+
         public Flaw withUndeleted(long count) {
             return new Flaw(cause, index, missing, documents, hasAlias, count > 0 ? Long.valueOf(count) : null,
                     foreignWrites);

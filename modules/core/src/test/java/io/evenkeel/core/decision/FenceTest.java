@@ -362,8 +362,9 @@ class FenceTest {
                 DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG),
                         new DirectIndex("logs", "@timestamp", DecisionPolicy.MAX_LAG)));
 
-        assertThat(BlockDuty.indices(mixed, status().withWriteBlock(BlockState.FENCE))).containsExactly("orders");
-        assertThat(BlockDuty.indices(mixed, status().withWriteBlock(BlockState.SWITCH))).containsExactly("orders",
-                "logs");
+        assertThat(BlockDuty.indices(mixed, status().withWriteBlock(BlockState.FENCE))).extracting(DirectIndex::name)
+                .containsExactly("orders");
+        assertThat(BlockDuty.indices(mixed, status().withWriteBlock(BlockState.SWITCH))).extracting(DirectIndex::name)
+                .containsExactly("orders", "logs");
     }
 }

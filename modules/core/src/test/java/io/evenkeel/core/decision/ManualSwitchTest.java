@@ -116,6 +116,20 @@ class ManualSwitchTest {
     }
 
     @Test
+    void thePlanNamesTheIndicesWhoseWritersMustRetry() {
+        var entries = DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG),
+                new DirectIndex("logs-*", null, DecisionPolicy.MAX_LAG, false, true));
+        world = new DecisionWorld(
+                DecisionPolicy.defaults("r1", List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY, entries)))
+                        .withArmed(true));
+        world.hold("search");
+
+        assertThat(world.plan(switchTo(STANDBY)).warnings()).contains(
+                "Writers to orders get HTTP 403 until they reach standby, and must retry.",
+                "The logs in logs-* are not blocked. The rewind carries their last lines over to standby.");
+    }
+
+    @Test
     void anAutomaticFailbackRemovesTheBlockFirst() {
         moveToStandby();
         world.cluster(STANDBY, ClusterState.FAILED).proceedTo(OperationStep.AWAITING_CLIENTS);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
  * separates errors that a document may have caused from errors that only need a retry. No I/O.
  *
  * @param index the index in which the writes must end up. It is not enforced for appends, where a rollover or a
- *     pipeline may choose another index
+ *     pipeline may choose another index. A {@link BackingIndex} gets its new documents as {@link Upserts}
  * @param appends whether documents are only created, without conditions
  */
 public record BulkRequest(List<Write> writes, String index, boolean appends) {
@@ -37,6 +38,10 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
     private static final int PART_BYTES = 6 << 20;
     /** The usual size of an action line without its id. */
     private static final int ACTION_BYTES = 64;
+    /** The outcome of a write without a version whose condition does not hold. */
+    public static final WriteOutcome CHANGED =
+            new WriteOutcome.Deferred(ClusterException.Kind.STALLED, "a document has changed since it was read");
+
     private static final Pattern STORED_VERSION = Pattern.compile("(?s).*current version \\[(\\d+)]");
 
     /**
@@ -64,10 +69,12 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
 
     public byte[] body() {
         var body = new ByteArrayOutputStream(writes.stream().mapToInt(write -> write.bytes() + ACTION_BYTES).sum());
+        boolean isBacking = BackingIndex.isName(index);
         for (var write : writes) {
             byte[] source = write.source();
-            String action = appends || write.condition() instanceof Write.Absent ? "create" : "index";
-            body.writeBytes(("{\"" + (source == null ? "delete" : action) + "\":{\"_id\":\"").getBytes(UTF_8));
+            boolean isUpsert = isBacking && isCreate(write);
+            String action = isUpsert ? "update" : chooseAction(write);
+            body.writeBytes(("{\"" + action + "\":{\"_id\":\"").getBytes(UTF_8));
             body.writeBytes(JsonStringEncoder.getInstance().quoteAsUTF8(write.id()));
             if (write.routing() != null) {
                 body.writeBytes("\",\"routing\":\"".getBytes(UTF_8));
@@ -75,11 +82,24 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
             }
             body.writeBytes(("\"" + (appends ? "" : fields(write.condition())) + "}}\n").getBytes(UTF_8));
             if (source != null) {
+                // The empty change leaves a document that exists as it is.
+                body.writeBytes((isUpsert ? "{\"doc\":{},\"upsert\":" : "").getBytes(UTF_8));
                 body.writeBytes(onOneLine(source));
-                body.write('\n');
+                body.writeBytes((isUpsert ? "}\n" : "\n").getBytes(UTF_8));
             }
         }
         return body.toByteArray();
+    }
+
+    private String chooseAction(Write write) {
+        if (write.source() == null) {
+            return "delete";
+        }
+        return appends || isCreate(write) ? "create" : "index";
+    }
+
+    private static boolean isCreate(Write write) {
+        return write.source() != null && write.condition() instanceof Write.Absent;
     }
 
     private static String fields(Write.Condition condition) {
@@ -178,7 +198,9 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
             return new WriteOutcome.Applied();
         }
         if (item.body().path("result").asText().equals("noop")) {
-            return new WriteOutcome.Refused("an ingest pipeline has dropped the document");
+            return BackingIndex.isName(index)
+                    ? CHANGED
+                    : new WriteOutcome.Refused("an ingest pipeline has dropped the document");
         }
         String actual = item.body().at(isConflict ? "/error/index" : "/_index").asText();
         if (!actual.equals(index)) {
@@ -189,7 +211,7 @@ public record BulkRequest(List<Write> writes, String index, boolean appends) {
             return new WriteOutcome.Applied();
         }
         if (!write.isVersioned()) {
-            return new WriteOutcome.Deferred(ClusterException.Kind.STALLED, "a document has changed since it was read");
+            return CHANGED;
         }
         var stored = STORED_VERSION.matcher(item.error());
         return stored.lookingAt() ? new WriteOutcome.Outdated(Long.parseLong(stored.group(1))) : failure(item, write);

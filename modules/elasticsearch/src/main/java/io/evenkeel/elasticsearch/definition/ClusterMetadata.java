@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.text.UrlText;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -177,7 +178,8 @@ public record ClusterMetadata(JsonNode metadata) {
      * Returns the paths of the templates that would apply to an index with this name. Templates with a reserved name
      * are ignored.
      */
-    public Stream<String> findTemplates(String index) {
+    public Stream<String> findTemplates(String name) {
+        String index = BackingIndex.streamOrIndex(name);
         return matching("index_template", index)
                 .max(Comparator.comparingLong(path -> find(path).path("priority").asLong()))
                 .map(chosen -> Stream.concat(Stream.of(chosen), findComponents(chosen)))

@@ -1,7 +1,5 @@
 package io.evenkeel.elasticsearch.definition;
 
-import io.evenkeel.elasticsearch.Concurrently;
-import java.util.function.Function;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -9,6 +7,7 @@ import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.core.text.UrlText;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.index.Rollover;
@@ -19,14 +18,15 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the definitions in two clusters: the mappings, settings and aliases of some indices, the templates that they
- * use, and the {@linkplain SharedComparison shared definitions}.
+ * Compares the definitions in two clusters: the mappings, settings and aliases of some indices, the templates and
+ * lifecycle policies that they use, and the {@linkplain SharedComparison shared definitions}.
  *
  * <p>
  * Both users need {@code view_index_metadata} on the indices. Anything else that they may not read is skipped, and
@@ -114,6 +114,7 @@ public final class DefinitionComparison {
         compareIndices(matches.values());
         found.removeIf(difference -> ownOfPrimary.ignores(difference) || ownOfStandby.ignores(difference));
         compareMetadata(names, matches.values());
+        comparePolicies(matches.values());
         found.sort(Comparator.comparing(difference -> !difference.breaksSearches()));
         return new Result(List.copyOf(matches.values()), unmatched, found, notCompared);
     }
@@ -200,6 +201,17 @@ public final class DefinitionComparison {
         }
     }
 
+    private void comparePolicies(Collection<IndexMatch> matches) throws ClusterException {
+        try {
+            found.addAll(new PolicyComparison(primary, ownOfPrimary, standby, ownOfStandby).compareMatches(matches));
+        } catch (ClusterException failed) {
+            if (failed.kind() != ClusterException.Kind.REFUSED) {
+                throw failed;
+            }
+            notCompared.add("lifecycle policies. " + failed.getMessage());
+        }
+    }
+
     private void compareMetadata(List<String> names, Collection<IndexMatch> matches) throws ClusterException {
         List<ClusterMetadata> both;
         try {
@@ -273,7 +285,7 @@ public final class DefinitionComparison {
         }
     }
 
-    private static JsonNode presence(JsonNode definition) {
+    static JsonNode presence(JsonNode definition) {
         return definition.isMissingNode() ? MISSING : PRESENT;
     }
 }

@@ -1,6 +1,5 @@
 package io.evenkeel.elasticsearch.definition;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,7 @@ public final class IndexSettings {
      */
     private static final Set<String> COPIED = names("""
             number_of_shards routing_partition_size codec refresh_interval gc_deletes
-            analyze composite_index dense_vector highlight mapping percolator query query_string slice
+            analyze composite_index dense_vector derived_source highlight mapping percolator query query_string slice
             knn.advanced knn.algo_param knn.disk knn.faiss
             max_adjacency_matrix_filters max_ngram_diff max_refresh_listeners max_shingle_diff max_slices_per_pit
             max_slices_per_scroll""");
@@ -97,7 +97,7 @@ public final class IndexSettings {
             dimensions dimensions_tsid_strategy_enabled downsample failure_store logsdb look_ahead_time look_back_time
             rollup routing_path time_series
 
-            composite_store compound_format context_aware derived_source disable_sequence_numbers knn.derived_source
+            composite_store compound_format context_aware disable_sequence_numbers knn.derived_source
             mapping.pattern_text.disable_templating recovery remote_store searchable_snapshot seq_no soft_deletes
             source_only synthetic_id.bloom_filter use_compound_file use_legacy_postings_format
             use_time_series_doc_values_format use_time_series_doc_values_format_large_binary_block_size

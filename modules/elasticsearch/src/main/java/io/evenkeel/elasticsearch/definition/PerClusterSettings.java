@@ -3,6 +3,7 @@ package io.evenkeel.elasticsearch.definition;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.DefinitionDifference;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -64,10 +65,10 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
      * @throws IllegalArgumentException with a message for the user, if it could never match a definition
      */
     public static String checkIgnored(String pattern) {
-        if (!pattern.matches("(?s)\\*.*|(pipelines|search_pipelines|scripts|synonyms)\\..+")
+        if (!pattern.matches("(?s)\\*.*|(pipelines|search_pipelines|scripts|synonyms|policies)\\..+")
                 && !IN_INDEX.matcher(pattern).matches() && !DefinitionDifference.isAboutAccess(pattern)) {
             throw new IllegalArgumentException(
-                    "must begin with pipelines., search_pipelines., scripts., synonyms., aliases., mappings., users., roles., role_mappings. or action_groups., as in pipelines.old-*; was '"
+                    "must begin with pipelines., search_pipelines., scripts., synonyms., policies., aliases., mappings., users., roles., role_mappings. or action_groups., as in pipelines.old-*; was '"
                             + pattern + "'");
         }
         return pattern;
@@ -156,7 +157,8 @@ public record PerClusterSettings(List<Entry> entries, List<String> ignoredDefini
     public SortedMap<String, String> find(Collection<String> indices) {
         var found = new TreeMap<String, String>();
         entries.stream()
-                .filter(entry -> indices.stream().allMatch(index -> IndexPattern.matches(entry.pattern(), index)))
+                .filter(entry -> indices.stream()
+                        .allMatch(index -> IndexPattern.matches(entry.pattern(), BackingIndex.streamOrIndex(index))))
                 .forEach(entry -> found.put(entry.name(), entry.value()));
         return found;
     }

@@ -86,6 +86,7 @@ public record Storage(boolean hasPipeline, boolean hasFinalPipeline, boolean has
 
     private static boolean isSynthetic(JsonNode settings) {
         return settings.path("mode").asText().matches("logsdb|time_series")
+                || settings.at("/derived_source/enabled").asBoolean()
                 || !settings.at("/mapping/source/mode").asText("stored").equalsIgnoreCase("stored");
     }
 

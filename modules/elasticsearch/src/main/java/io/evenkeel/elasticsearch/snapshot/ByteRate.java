@@ -3,6 +3,7 @@ package io.evenkeel.elasticsearch.snapshot;
 import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+
 /** Parses the engines' limits of bytes per second. */
 public final class ByteRate {
 

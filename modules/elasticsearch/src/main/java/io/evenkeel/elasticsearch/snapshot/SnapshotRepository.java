@@ -1,17 +1,18 @@
 package io.evenkeel.elasticsearch.snapshot;
 
-import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterResponse;
-import java.util.HashSet;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.evenkeel.core.text.UrlText;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.client.ClusterResponse;
+import io.evenkeel.elasticsearch.client.Sources;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Optional;
 import java.util.Set;
-import io.evenkeel.elasticsearch.client.Sources;
-import io.evenkeel.core.text.UrlText;
+
 /**
  * A snapshot repository, as one cluster has registered it. No method changes the registration. Thread-safe.
  */

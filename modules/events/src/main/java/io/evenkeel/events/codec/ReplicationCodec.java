@@ -56,7 +56,8 @@ final class ReplicationCodec {
                 .map(index -> new CopiedIndex(index.name(), index.documents(), index.uncopied(),
                         AvroValues.microsOrNull(index.completeAsOf()),
                         index.flaw() == null ? null : index.flaw().name()));
-        return new io.evenkeel.events.avro.CopiedIndices(worst.toList(), indices.total(), indices.versioned());
+        return new io.evenkeel.events.avro.CopiedIndices(worst.toList(), indices.total(), indices.versioned(),
+                indices.appendOnly());
     }
 
     private static ReplicationLag encode(ReplicatedData.Lag lag) {
@@ -114,7 +115,8 @@ final class ReplicationCodec {
                         index.getUncopied(), AvroValues.instantOrNull(index.getCompleteAsOfMicros()),
                         index.getFlaw() == null ? null : ReplicatedData.Cause.parse(index.getFlaw())));
         return new CopiedIndices(worst.toList(), avro.getTotal(),
-                avro.getVersioned().stream().map(AvroValues::cut).toList());
+                avro.getVersioned().stream().map(AvroValues::cut).toList(),
+                avro.getAppendOnly().stream().map(AvroValues::cut).toList());
     }
 
     private static ReplicatedData.Lag decode(ReplicationLag avro) {

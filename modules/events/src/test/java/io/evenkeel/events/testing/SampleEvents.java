@@ -313,7 +313,7 @@ public final class SampleEvents {
                                                 List.of(new CopiedIndices.Index("shop-1", 900, 40, T0,
                                                         ReplicatedData.Cause.REJECTED),
                                                         new CopiedIndices.Index("shop-2", 0, 0, null, null)),
-                                                30, List.of("shop-1")),
+                                                30, List.of("shop-1"), List.of("logs-*")),
                                         List.of(new ReplicatedData.Shortfall("shop", 31, 2_000, true))),
                                 T0),
                         ReplicationReading.failed(new ServiceId("search"), CLUSTER, "no answer", T0),

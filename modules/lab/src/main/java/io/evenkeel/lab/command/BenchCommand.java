@@ -1,15 +1,16 @@
 package io.evenkeel.lab.command;
 
-import io.evenkeel.lab.bench.kafka.FollowingBench;
-import io.evenkeel.lab.bench.kafka.GrowthBench;
 import io.evenkeel.cli.OutputOption;
 import io.evenkeel.lab.bench.Bench;
 import io.evenkeel.lab.bench.BenchOptions;
 import io.evenkeel.lab.bench.Report;
 import io.evenkeel.lab.bench.kafka.CompareBench;
 import io.evenkeel.lab.bench.kafka.DetectionBench;
+import io.evenkeel.lab.bench.kafka.FollowingBench;
+import io.evenkeel.lab.bench.kafka.GrowthBench;
 import io.evenkeel.lab.bench.kafka.IdleBench;
 import io.evenkeel.lab.bench.kafka.InterfacesBench;
+import io.evenkeel.lab.bench.kafka.LogsBench;
 import io.evenkeel.lab.bench.kafka.ReplicationBench;
 import io.evenkeel.lab.bench.kafka.TakeoverBench;
 import io.evenkeel.lab.bench.kafka.TopologyBench;
@@ -34,9 +35,9 @@ import picocli.CommandLine.Spec;
 public final class BenchCommand implements Callable<Integer> {
 
     private static final List<Bench> BENCHES = List.of(new DetectionBench(), new TopologyBench(), new TakeoverBench(),
-            new WritesBench(), new CompareBench(), new ReplicationBench(), new GrowthBench(), new FollowingBench(),
-            new IdleBench("idle", 1, Duration.ofMinutes(10)), new IdleBench("services", 20, Duration.ofMinutes(2)),
-            new InterfacesBench());
+            new WritesBench(), new CompareBench(), new ReplicationBench(), new GrowthBench(), new LogsBench(),
+            new FollowingBench(), new IdleBench("idle", 1, Duration.ofMinutes(10)),
+            new IdleBench("services", 20, Duration.ofMinutes(2)), new InterfacesBench());
 
     @Spec
     private CommandSpec spec;

@@ -1,10 +1,17 @@
 package io.evenkeel.replication.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.auth.AwsRefusal;
+import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.IndexMetadata;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -68,5 +75,30 @@ public record ApiCheck(ClusterClient cluster) {
                 || AwsRefusal.in(response.status(), response.body()).isPresent()) {
             throw response.failure();
         }
+    }
+
+    /**
+     * Checks that an upsert can create a document in a backing index, which no engine promises. The document of the
+     * check is invalid, so the shard rejects it only after the request has passed all other checks.
+     *
+     * @return false if the response shows nothing, as when the index is blocked
+     * @throws ClusterException also if the engine rejects such upserts
+     */
+    boolean requireUpserts(IndexMetadata generation) throws ClusterException {
+        var write = new Write(INDEX, null, "{\"_id\": 1}".getBytes(UTF_8), new Write.Absent());
+        var item = cluster
+                .send("POST",
+                        ReplicatedCluster.path(generation.name()) + "/_bulk?pipeline=_none&timeout=10s&"
+                                + WriteAttempts.OWN_FILTER + ",error,items",
+                        new BulkRequest(List.of(write), generation.name(), false).body())
+                .orThrow()
+                .at("/items/0/update");
+        var response = new ClusterResponse(item.path("status").asInt(), item);
+        if (response.status() == 400 && !response.errorType().equals("mapper_parsing_exception")) {
+            throw FailureCode.UNSUPPORTED_INDEX.exception(
+                    cluster.name() + " accepts no upsert in a generation of a data stream, and responds with "
+                            + response.error() + ". Write its logs through the queue, with mode: append");
+        }
+        return response.status() == 400;
     }
 }

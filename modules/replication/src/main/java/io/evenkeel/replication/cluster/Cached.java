@@ -5,6 +5,7 @@ import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
+
 /** A fact about a cluster that rarely changes, and that all indices share for some time. Thread-safe. */
 final class Cached<T> {
 

@@ -6,9 +6,12 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.SynonymSets;
+import io.evenkeel.elasticsearch.index.IndexPaths;
+import io.evenkeel.elasticsearch.index.IndexVersion;
 import io.evenkeel.replication.rules.Catalog;
 import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Graveyard;
 import io.evenkeel.replication.rules.IndexMetadata;
 import java.time.Duration;
 import java.time.Instant;
@@ -40,8 +43,8 @@ public final class ClusterStateReader {
     private static final String CATALOG = Stream
             .of("state", "aliases", "rollover_info.*.time", "primary_terms", "routing_num_shards", "mapping_version",
                     "settings_version", "settings.index.uuid", "settings.index.creation_date",
-                    "settings.index.number_of_shards", "settings.index.hidden", "settings.index.blocks.metadata",
-                    "settings.index.blocks.read")
+                    "settings.index.number_of_shards", "settings.index.hidden", "settings.index.version.created",
+                    "settings.index.blocks.metadata", "settings.index.blocks.read")
             .collect(Collectors.joining(",metadata.indices.*.", "metadata.indices.*.", ""));
     private static final String ROUTING =
             "routing_table.indices.*.shards.*.primary,routing_table.indices.*.shards.*.state";
@@ -113,7 +116,7 @@ public final class ClusterStateReader {
     }
 
     private Catalog fetchCatalog(Set<String> names) throws ClusterException {
-        var paths = ReplicatedCluster.paths(names);
+        var paths = IndexPaths.join(names);
         var state = readMetadata(paths.size() == 1 ? paths.getFirst() : "/*", CATALOG);
         var indices = new TreeMap<String, IndexMetadata>();
         state.at("/metadata/indices").forEachEntry((name, index) -> indices.put(name, metadata(name, index)));
@@ -167,7 +170,8 @@ public final class ClusterStateReader {
                 IntStream.range(0, shards).mapToObj(shard -> index.at("/primary_terms/" + shard).asLong()).toList(),
                 index.path("mapping_version").asLong() + index.path("settings_version").asLong(),
                 index.path("aliases").valueStream().map(JsonNode::asText).collect(Collectors.toSet()),
-                index.path("rollover_info").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()));
+                index.path("rollover_info").propertyStream().map(Map.Entry::getKey).collect(Collectors.toSet()),
+                new IndexVersion(settings.at("/version/created").asInt()).isOpenSearch());
     }
 
     /**
@@ -196,7 +200,7 @@ public final class ClusterStateReader {
      */
     public Map<String, Set<Integer>> readUnassigned(Collection<String> indices) throws ClusterException {
         var found = new HashMap<String, Set<Integer>>();
-        for (String path : ReplicatedCluster.paths(indices)) {
+        for (String path : IndexPaths.join(indices)) {
             var routing = readState(
                     STATE + ",routing_table" + path + "?ignore_unavailable=true&" + STATE_FIELDS + "," + ROUTING);
             routing.at("/routing_table/indices").forEachEntry((name, index) -> found.put(name, findUnassigned(index)));
@@ -268,12 +272,22 @@ public final class ClusterStateReader {
      */
     public Map<String, List<String>> readNamed(Collection<String> indices) throws ClusterException {
         var found = new TreeMap<String, List<String>>();
-        for (String path : ReplicatedCluster.paths(indices)) {
+        for (String path : IndexPaths.join(indices)) {
             readMetadata(path, NAMED).at("/metadata/indices")
                     .forEachEntry((name, index) -> found.put(name,
                             ClusterMetadata.findNamed(index.at("/settings/index")).toList()));
         }
         return found;
+    }
+
+    public Graveyard readGraveyard() throws ClusterException {
+        var deleted = new HashMap<String, Instant>();
+        var tombstones = readMetadata("", "metadata.index-graveyard").at("/metadata/index-graveyard/tombstones");
+        for (var tombstone : tombstones) {
+            deleted.put(tombstone.at("/index/index_name").asText(),
+                    Instant.ofEpochMilli(tombstone.path("delete_date_in_millis").asLong()));
+        }
+        return new Graveyard(deleted, tombstones.size());
     }
 
     /** Counts the shards of all open indices, including their replicas. */

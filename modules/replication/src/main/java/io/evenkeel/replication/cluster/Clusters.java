@@ -2,6 +2,7 @@ package io.evenkeel.replication.cluster;
 
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.definition.Lifecycle;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.rules.Definition;
@@ -45,9 +46,15 @@ public record Clusters(ReplicatedCluster source, ReplicatedCluster target, State
                 wanted = wanted.withCopied(Map.of(REFRESH, TextNode.valueOf(interval.get())));
             }
         }
+        wanted = withoutAdoption(wanted);
         return copy == null
                 ? EffectiveSettings.forNewCopy(wanted, version)
                 : EffectiveSettings.forExistingCopy(wanted, copy);
+    }
+
+    /** Adds the setting that keeps a policy of the target from adopting a copy. */
+    public Definition withoutAdoption(Definition copy) throws ClusterException {
+        return target.hasIsm() ? copy.withCopied(Map.of(Lifecycle.AUTO_MANAGE, TextNode.valueOf("false"))) : copy;
     }
 
     /** Returns whether the settings of either cluster leave out this pipeline, stored script or synonym set. */

@@ -1,18 +1,20 @@
 package io.evenkeel.replication.cluster;
 
-import java.util.ArrayList;
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.replication.rules.Registry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import io.evenkeel.elasticsearch.Deadline;
-import java.time.Duration;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Queue;
 import java.util.concurrent.locks.ReentrantLock;
-import io.evenkeel.replication.rules.Registry;
 import java.util.function.UnaryOperator;
-import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Combines changes of the {@link Registry} into one write. Each write sends the whole registry, so one write per new
  * index would cost the square of their number. Thread-safe.

@@ -1,6 +1,5 @@
 package io.evenkeel.replication.cluster;
 
-import io.evenkeel.elasticsearch.index.Storage;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.facts.WriteAttempts;
 import io.evenkeel.core.text.UrlText;
@@ -10,15 +9,18 @@ import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
 import io.evenkeel.elasticsearch.client.Sources;
+import io.evenkeel.elasticsearch.definition.LifecycleClient;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.IndexPaths;
 import io.evenkeel.elasticsearch.index.IndexStats;
+import io.evenkeel.elasticsearch.index.IndexVersion;
 import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.elasticsearch.index.Storage;
 import io.evenkeel.elasticsearch.security.SecuritySystem;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
-import io.evenkeel.replication.rules.IndexVersion;
 import io.evenkeel.replication.rules.RefreshDefaults;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,15 +50,9 @@ public final class ReplicatedCluster {
      */
     private static final Duration RETRY_NODE_PREFERENCE_AFTER = Duration.ofMinutes(1);
 
-    /**
-     * The maximum length of a URL path that lists index names. It leaves room for the query, because the HTTP request
-     * line is limited to 4 KiB.
-     */
-    private static final int LONGEST_PATH = 3_000;
-
     private static final String BULK = "/_bulk?pipeline=_none&timeout=10s&" + WriteAttempts.OWN_FILTER
             + ",error,items.*._index,items.*._id,items.*.status,items.*.result,items.*.error,items.*._seq_no"
-            + ",items.*._version";
+            + ",items.*._version,items.*._primary_term";
 
     private final ClusterClient client;
     private final ClusterStateReader state;
@@ -69,6 +65,8 @@ public final class ReplicatedCluster {
     private final Cached<SecuritySystem> security = new Cached<>(Duration.ofMinutes(1));
     private final Cached<IndexVersion> newIndexVersion = new Cached<>(Duration.ofSeconds(5));
     private final Cached<Boolean> canHideVectors = new Cached<>(Duration.ofSeconds(5));
+    private final Cached<Boolean> hasIsm = new Cached<>(Duration.ofMinutes(1));
+    private volatile boolean acceptsUpserts;
     private final Cached<JsonNode> refreshSettings = new Cached<>(Duration.ofSeconds(5));
 
     /**
@@ -144,6 +142,22 @@ public final class ReplicatedCluster {
         return security.get(() -> SecuritySystem.of(client));
     }
 
+    public LifecycleClient lifecycles() {
+        return new LifecycleClient(client);
+    }
+
+    /** Returns whether the cluster has OpenSearch's Index State Management. */
+    public boolean hasIsm() throws ClusterException {
+        return hasIsm.get(() -> readNewIndexVersion().isOpenSearch() && lifecycles().hasIsm());
+    }
+
+    /** Runs {@link ApiCheck#requireUpserts} until it has passed once. */
+    public void requireUpserts(IndexMetadata generation) throws ClusterException {
+        if (!acceptsUpserts && new ApiCheck(client).requireUpserts(generation)) {
+            acceptsUpserts = true;
+        }
+    }
+
     public PerClusterSettings ownSettings() {
         return ownSettings;
     }
@@ -168,7 +182,7 @@ public final class ReplicatedCluster {
     /** Returns the statistics of the active primary shards, by index UUID and shard number. */
     public Map<String, Map<Integer, ShardStats>> readStats(Collection<IndexMetadata> indices) throws ClusterException {
         var found = new HashMap<String, Map<Integer, ShardStats>>();
-        for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
+        for (String path : IndexPaths.join(indices.stream().map(IndexMetadata::name).toList())) {
             IndexStats.read(client, path, true).values().forEach(index -> found.put(index.uuid(), index.primaries()));
         }
         return found;
@@ -178,7 +192,7 @@ public final class ReplicatedCluster {
     public Map<String, Map<Integer, ShardStats>> readStatsWithClosed(Collection<IndexMetadata> indices)
             throws ClusterException {
         var found = new HashMap<String, Map<Integer, ShardStats>>();
-        for (String path : paths(indices.stream().map(IndexMetadata::name).toList())) {
+        for (String path : IndexPaths.join(indices.stream().map(IndexMetadata::name).toList())) {
             IndexStats.readWithClosed(client, path)
                     .values()
                     .forEach(index -> found.put(index.uuid(), index.primaries()));
@@ -270,7 +284,7 @@ public final class ReplicatedCluster {
     /** Returns the alias definitions, by index name and alias. */
     public Map<String, JsonNode> readAliases(Collection<String> indices) throws ClusterException {
         var found = new HashMap<String, JsonNode>();
-        for (String path : paths(indices)) {
+        for (String path : IndexPaths.join(indices)) {
             client.get(path + "/_alias?ignore_unavailable=true")
                     .orThrow()
                     .forEachEntry((index, described) -> found.put(index, Sources.asTree(described.path("aliases"))));
@@ -391,15 +405,5 @@ public final class ReplicatedCluster {
 
     public static String path(String name) {
         return "/" + UrlText.encode(name);
-    }
-
-    /** Joins the names into as few URL paths as possible, each short enough for one request. */
-    static List<String> paths(Collection<String> names) {
-        var paths = new ArrayList<String>();
-        for (String name : names) {
-            boolean fits = !paths.isEmpty() && paths.getLast().length() + path(name).length() < LONGEST_PATH;
-            paths.add(fits ? paths.removeLast() + "," + UrlText.encode(name) : path(name));
-        }
-        return paths;
     }
 }

@@ -1,9 +1,10 @@
 package io.evenkeel.replication.cluster;
 
-import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.ClusterException;
-import java.util.Optional;
+import io.evenkeel.elasticsearch.client.ClusterClient;
 import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
+import java.util.Optional;
+
 /** Finds out whether the snapshot repository of the source can seed copies in the target. Read-only. */
 public record RepositoryCheck(Clusters clusters, String repository) {
 

@@ -1,13 +1,15 @@
 package io.evenkeel.replication.cluster;
 
-import java.util.concurrent.atomic.AtomicLong;
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.elasticsearch.ClusterCall;
 import io.evenkeel.elasticsearch.ClusterException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
-import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Lets threads that need the same read at the same time share one request. Each shard reads the statistics of its whole
  * index, so without this, a round would cost the square of the number of shards. Thread-safe.

@@ -1,8 +1,9 @@
 package io.evenkeel.replication.cluster;
 
 import io.evenkeel.elasticsearch.ClusterException;
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.replication.rules.Registry;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What the services of one process share about the {@link Registry} of a cluster. All services have their entries in
  * that one document, so separate reads and writes would cost the square of their number. Thread-safe.

@@ -1,11 +1,11 @@
 package io.evenkeel.replication.cluster;
 
-import io.evenkeel.replication.rules.Seeds;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.elasticsearch.definition.Lifecycle;
 import io.evenkeel.elasticsearch.index.AutoExpand;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.IndexClient;
@@ -13,10 +13,12 @@ import io.evenkeel.elasticsearch.index.MultiGet;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Lifecycles;
 import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationReport;
+import io.evenkeel.replication.rules.Seeds;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.ViewMark;
 import java.time.Instant;
@@ -26,13 +28,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the durable state of replication in the hidden index {@code evenkeel-replication} of the target: the
- * {@link Registry}, one {@link Position} per shard, the {@link Owners}, the {@link Seeds}, the
+ * {@link Registry}, one {@link Position} per shard, the {@link Owners}, the {@link Seeds}, the {@link Lifecycles}, the
  * {@link ReplicationReport}s, and each {@link ViewMark}. Thread-safe.
  *
  * <p>
@@ -46,6 +49,7 @@ public final class StateStore {
 
     private static final String REGISTRY = "registry";
     private static final String SEEDS = "seeds";
+    private static final String LIFECYCLES = "lifecycles";
     private static final String OWNERS = "services";
     public static final String OWNERS_PATH = PATH + "/_doc/" + OWNERS;
 
@@ -148,6 +152,16 @@ public final class StateStore {
     public Seeds updateSeeds(UnaryOperator<Seeds> change) throws ClusterException {
         var stored = update(SEEDS, Seeds.class, Seeds.NONE, null, change);
         return stored == null ? Seeds.NONE : stored.value();
+    }
+
+    public Lifecycles readLifecycles() throws ClusterException {
+        var found = read(LIFECYCLES, Lifecycles.class, null);
+        return found == null ? Lifecycles.NONE : found.value();
+    }
+
+    /** See {@link Lifecycles#replace}. */
+    public void replaceLifecycles(Predicate<String> isInScope, Map<String, Lifecycle> next) throws ClusterException {
+        update(LIFECYCLES, Lifecycles.class, Lifecycles.NONE, null, stored -> stored.replace(isInScope, next));
     }
 
     static void createIndex(ClusterClient cluster, String name, String mapping) throws ClusterException {

@@ -1,6 +1,5 @@
 package io.evenkeel.replication.cluster;
 
-import io.evenkeel.replication.rules.Seeds;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -12,11 +11,13 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.Lifecycles;
 import io.evenkeel.replication.rules.Owners;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.ReplicationException;
 import io.evenkeel.replication.rules.ReplicationReport;
+import io.evenkeel.replication.rules.Seeds;
 import io.evenkeel.replication.rules.UnreplicatedWrite;
 import io.evenkeel.replication.rules.ViewMark;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public final class StoredJson {
     /** The types of the documents, by their names in the compatibility baseline. No other type can be stored. */
     public static final Map<String, Class<?>> TYPES = Map.of("position", Position.class, "registry", Registry.class,
             "report", ReplicationReport.class, "owners", Owners.class, "unreplicated", UnreplicatedWrite.class,
-            "partial", ViewMark.class, "seeds", Seeds.class);
+            "partial", ViewMark.class, "seeds", Seeds.class, "lifecycles", Lifecycles.class);
 
     private static final ObjectMapper JSON = JsonMapper.builder()
             .addModule(new JavaTimeModule())

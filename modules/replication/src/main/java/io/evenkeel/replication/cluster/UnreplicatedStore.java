@@ -62,6 +62,16 @@ public record UnreplicatedStore(ReplicatedCluster cluster) {
         return document.source() != null && document.source().length <= LARGEST_DOCUMENT;
     }
 
+    /** Throws unless a document of this index {@linkplain #canSave can be saved}. */
+    public static void requireSavable(Hit document, IndexMetadata index, ReplicatedCluster cluster)
+            throws ClusterException {
+        if (!canSave(document)) {
+            throw FailureCode.REWIND_IMPOSSIBLE.exception("document " + document.id() + " of " + index.name()
+                    + " is too large to save, or is not JSON in UTF-8. Save a copy, then delete it in "
+                    + cluster.client().name());
+        }
+    }
+
     /**
      * Returns the id under which a write is saved. It is the same for every version of a document, so a new attempt
      * overwrites what an aborted one has saved.

@@ -1,10 +1,11 @@
 package io.evenkeel.replication.definition;
 
-import java.util.Optional;
-import io.evenkeel.replication.cluster.ConcurrencyLimits.Lane;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.client.ClusterResponse;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ConcurrencyLimits.Lane;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.rules.Catalog;
@@ -13,8 +14,11 @@ import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
+import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Step;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +63,9 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
                 throw otherData();
             }
         }
+        if (step.source().isBacking()) {
+            streamOf(step.source()).check(step.source());
+        }
         return definition;
     }
 
@@ -95,7 +102,11 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         return link != null && link.sourceCluster().equals(target.clusterUuid());
     }
 
-    private static ClusterException otherData() {
+    private TargetStream streamOf(IndexMetadata generation) {
+        return new TargetStream(clusters, generation.label(), events);
+    }
+
+    static ClusterException otherData() {
         return FailureCode.TARGET_OCCUPIED.exception(
                 "the target has other data under this name. Unless it was restored, check the order of the two URLs");
     }
@@ -126,6 +137,9 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         }
         var copy = clusters.limits().call(Lane.CREATE, () -> {
             DefinitionWriter.createSynonymSets(clusters, definition, events);
+            if (source.isBacking()) {
+                return createGeneration(source, definition, link);
+            }
             boolean isNameFree = old == null || step.occupant() == null;
             return isNameFree && seeds.offer(source, definition, link)
                     ? Optional.<IndexMetadata>empty()
@@ -142,7 +156,12 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
             throws ClusterException, InterruptedException {
         var source = step.source();
         var occupant = step.occupant();
-        if (occupant != null) {
+        if (source.isBacking()) {
+            clusters.limits().run(Lane.CREATE, () -> {
+                simulate(definition);
+                streamOf(source).makeRoom(source);
+            });
+        } else if (occupant != null) {
             // The target has an empty index with this name, which an operator may have prepared. Check that the copy
             // can be created before that index is removed.
             clusters.limits().run(Lane.CREATE, () -> {
@@ -160,10 +179,7 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
             throws ClusterException {
         var copy = createIndex(source, definition);
         if (clusters.target().readStats(copy).stream().anyMatch(shard -> shard.maxSeqNo() >= 0)) {
-            if (link.equals(clusters.store().readRegistry().links().get(source.name()))) {
-                throw otherData();
-            }
-            return Optional.empty();
+            return requireTakenOver(source, link);
         }
         if (!hasSameRouting(source)) {
             new Retirement(clusters, _ -> {}).retire(copy, link, null);
@@ -174,11 +190,66 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         return Optional.of(copy);
     }
 
+    /** Like {@link #createEmpty}. The target may already have the generation, and a rewind may have emptied it. */
+    private Optional<IndexMetadata> createGeneration(IndexMetadata source, Definition definition, FollowedIndex link)
+            throws ClusterException {
+        var copy = streamOf(source).create(source, describeNew(source, definition));
+        var inTarget = clusters.target().readStats(copy);
+        if (clusters.target().count(copy.name()) > 0) {
+            return requireTakenOver(source, link);
+        }
+        if (copy.shards() != source.shards() || !hasSameRouting(source)) {
+            throw FailureCode.DEFINITION_CONFLICT.exception(
+                    "both clusters have created this generation, with different shards. Resync the data stream with --resync");
+        }
+        var inSource = clusters.source().readStats(source);
+        for (int shard = 0; shard < copy.shards(); shard++) {
+            if (inTarget.get(shard).maxSeqNo() >= 0) {
+                var _ = clusters.store()
+                        .writePosition(copy.uuid(), shard, Position.startEmptied(inSource.get(shard),
+                                source.primaryTerms().get(shard), inTarget.get(shard)), null);
+            }
+        }
+        return Optional.of(copy);
+    }
+
+    /** Only another process may have written to a new copy, and it has changed the registry entry before that. */
+    private Optional<IndexMetadata> requireTakenOver(IndexMetadata source, FollowedIndex link) throws ClusterException {
+        if (link.equals(clusters.store().readRegistry().links().get(source.name()))) {
+            throw otherData();
+        }
+        return Optional.empty();
+    }
+
     /**
      * Starts a resync: retires the index that the target has under this name, so that the next step creates a new copy.
-     * Only an operator's request or a rewind leads here.
+     * Only an operator's request or a rewind leads here. A data stream can only be resynced as a whole.
      */
     public void resync(String name, IndexRules rules) throws ClusterException {
+        if (BackingIndex.isName(name)) {
+            resyncStream(BackingIndex.streamOrIndex(name), rules);
+        } else {
+            retire(name, rules);
+        }
+    }
+
+    /** It retires the newest generation first, so that the rest of an aborted resync does not look expired. */
+    private void resyncStream(String stream, IndexRules rules) throws ClusterException {
+        for (var source : rules.source().generations(stream)) {
+            new RefusalCheck(clusters).requireNewCopy(source);
+        }
+        var names = new TreeSet<>(rules.registry().links().keySet());
+        names.addAll(rules.target().indices().keySet());
+        for (String name : names.reversed()) {
+            if (BackingIndex.streamOrIndex(name).equals(stream)) {
+                retire(name, rules);
+            }
+        }
+        new TargetStream(clusters, stream, events).deleteIfEmpty();
+    }
+
+    /** Retires the index that the target has under this name. If the source has one, a new copy follows. */
+    public void retire(String name, IndexRules rules) throws ClusterException {
         var source = rules.source().indices().get(name);
         if (source != null) {
             new RefusalCheck(clusters).requireNewCopy(source);
@@ -200,17 +271,21 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
         return old == null ? rules.selection().patterns().getFirst() : old.selectedBy();
     }
 
-    private IndexMetadata createIndex(IndexMetadata source, Definition definition) throws ClusterException {
+    /** Returns the settings and the mappings of a new copy. */
+    private ObjectNode describeNew(IndexMetadata source, Definition definition) throws ClusterException {
         // With one routing shard for each shard, an older version routes by the remainder too.
         int routingShards = definition.createdBy().routesByRemainder()
                 && !clusters.target().readNewIndexVersion().routesByRemainder()
                         ? source.shards()
                         : source.routingShards();
-        var settings = definition.copiedSettings()
+        var content = definition.toRequest();
+        content.withObjectProperty("settings")
                 .put("index.number_of_routing_shards", routingShards)
                 .put("index.translog.durability", "request");
-        var response = createWithoutTemplates(source.name(), "{\"settings\": %s, \"mappings\": %s}".formatted(settings,
-                definition.mapping().isObject() ? definition.mapping() : "{}"));
+        return content;
+    }
+
+    static void requireCreated(ClusterResponse response) throws ClusterException {
         if (!response.errorType().equals("resource_already_exists_exception")) {
             // Do not refuse the index because of an invalid name: the target may still use that name for an alias that
             // is about to move.
@@ -219,6 +294,10 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
             }
             response.orThrow();
         }
+    }
+
+    private IndexMetadata createIndex(IndexMetadata source, Definition definition) throws ClusterException {
+        requireCreated(createWithoutTemplates(source.name(), describeNew(source, definition).toString()));
         var copy = clusters.target().state().readCatalog(source.name()).indices().get(source.name());
         if (copy == null) {
             throw FailureCode.TRANSIENT.exception("the target has not created it yet");

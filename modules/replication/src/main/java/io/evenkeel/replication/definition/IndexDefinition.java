@@ -16,6 +16,7 @@ import io.evenkeel.replication.rules.Definition;
 import io.evenkeel.replication.rules.EffectiveSettings;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.RebuiltSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -122,8 +123,15 @@ public final class IndexDefinition {
         if (!isCurrent(source, copy)) {
             var original = clusters.source().state().readDefinition(source);
             var caveats = new ArrayList<>(new RefusalCheck(clusters).checkExistingCopy(original));
+            if (copy.isBacking()) {
+                clusters.target().requireUpserts(copy);
+            }
             var actual = clusters.target().state().readDefinition(copy);
             var wanted = clusters.forCopy(copy.name(), original, actual);
+            var mismatch = RebuiltSource.findMismatch(original, actual);
+            if (mismatch.isPresent()) {
+                throw FailureCode.DEFINITION_CONFLICT.exception(mismatch.get().failure().message());
+            }
             var settings = wanted.changesFor(actual);
             if (!settings.isEmpty()) {
                 change(copy, "settings", settings);

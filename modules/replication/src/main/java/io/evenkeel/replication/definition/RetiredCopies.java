@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Duration> retention,
         Consumer<String> events) {
 
+    public static final String SET_RETENTION =
+            "Set a retention: keepDeleted: 7d in the entry of the service, or --keep-deleted 7d for 'evenkeel replicate'.";
+
     /** Three samples of ids: the oldest documents, the newest ones, and documents from anywhere in between. */
     private static final List<Map<String, Object>> SAMPLES =
             List.of(Map.of("size", 50, "_source", false, "sort", Map.of("_seq_no", "asc")),
@@ -160,8 +163,7 @@ public record RetiredCopies(Clusters clusters, IndexRules rules, Map<String, Dur
         }
         return new Capacity(
                 "%s keeps the copies of deleted indices forever, and uses %d %% of its fullest disk and %d %% of its shard limit."
-                        .formatted(target.client().name(), Math.round(100 * disk), Math.round(100 * shards))
-                        + " Set a retention: keepDeleted: 7d in the entry of the service, or --keep-deleted 7d for 'evenkeel replicate'."
-                        + " Or delete " + RetiredCopy.PREFIX + "* indices yourself");
+                        .formatted(target.client().name(), Math.round(100 * disk), Math.round(100 * shards)) + " "
+                        + SET_RETENTION + " Or delete " + RetiredCopy.PREFIX + "* indices yourself");
     }
 }

@@ -1,11 +1,13 @@
 package io.evenkeel.replication.definition;
 
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.RetentionRules;
 import io.evenkeel.replication.rules.RetiredCopy;
 import io.evenkeel.replication.rules.Step;
@@ -50,7 +52,18 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
             }
             retire(copy, link, RetentionRules.atDeletion(link, registry));
         }
-        clusters.store().update(stored -> stored.replaceLink(name, link, null));
+        var rest = clusters.store().update(stored -> stored.replaceLink(name, link, null));
+        if (BackingIndex.isName(name)) {
+            removeStream(BackingIndex.streamOrIndex(name), rest);
+        }
+    }
+
+    /** Removes the empty write index that is left once all generations of a deleted data stream are retired. */
+    private void removeStream(String stream, Registry registry) throws ClusterException {
+        if (registry.links().keySet().stream().map(BackingIndex::streamOrIndex).noneMatch(stream::equals)
+                && clusters.source().state().readCatalog(stream).generations(stream).isEmpty()) {
+            new TargetStream(clusters, stream, events).deleteIfEmpty();
+        }
     }
 
     /**
@@ -94,6 +107,9 @@ public record Retirement(Clusters clusters, Consumer<String> events) {
         if (!index.isOpen()) {
             throw FailureCode.INDEX_CLOSED
                     .exception("it is closed in the target. Open it, so that it can be cloned, or delete it");
+        }
+        if (index.isBacking()) {
+            new TargetStream(clusters, index.label(), events).leave(index);
         }
         clones.block(index);
         if (copy.deleted() != null && clusters.hasOnlyOwnWrites(index)) {

@@ -1,15 +1,16 @@
 package io.evenkeel.replication.definition;
 
-import io.evenkeel.elasticsearch.snapshot.ByteRate;
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.core.text.Counts;
-import io.evenkeel.replication.rules.Definition;
-import java.time.Duration;
-import io.evenkeel.replication.rules.IndexMetadata;
-import org.jspecify.annotations.Nullable;
 import io.evenkeel.core.text.ReportTimes;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.snapshot.ByteRate;
+import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.RepositoryCheck;
+import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.IndexMetadata;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
 /** How a new copy gets the documents that its source already has. */
 public sealed interface SyncMethod {
 
@@ -32,6 +33,10 @@ public sealed interface SyncMethod {
      */
     static SyncMethod choose(Clusters clusters, IndexMetadata source, Definition definition, long seedAbove,
             @Nullable String failure) throws ClusterException {
+        if (source.isBacking()) {
+            // Only a rollover can add an index to a data stream.
+            return new Documents(null);
+        }
         long bytes = clusters.source().readBytes(source);
         String repository = clusters.source().ownSettings().snapshotRepository();
         if (repository == null) {

@@ -6,6 +6,7 @@ import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.Canonical;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.IndexSettings;
+import io.evenkeel.elasticsearch.definition.Lifecycle;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.rules.Definition;
@@ -13,11 +14,13 @@ import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Selection;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,12 +58,13 @@ record Templates(Clusters clusters, Selection selection, ClusterMetadata source,
         return registry.hasWritten(path, digest(findInTarget(path))) && content(findInTarget(path)).settings()
                 .keySet()
                 .stream()
-                .allMatch(name -> IndexSettings.isCopied(name) || own.containsKey(name));
+                .allMatch(name -> IndexSettings.isCopied(name) || Lifecycle.isSetting(name) || own.containsKey(name));
     }
 
     /**
-     * Returns whether a template may be copied. Built-in and reserved templates may not, and neither may templates that
-     * would bring along something that replication does not support, such as a lifecycle policy or a data stream.
+     * Returns whether a template may be copied. Built-in and reserved templates may not, and neither may the templates
+     * of indices that replication refuses, such as the data streams of Elasticsearch. Only OpenSearch names their
+     * timestamp field.
      */
     private boolean isCopyable(String template) {
         return !source.patternsOf(template).isEmpty() && !Canonical.isBuiltIn(source.find(template))
@@ -68,7 +72,8 @@ record Templates(Clusters clusters, Selection selection, ClusterMetadata source,
                 && source.withDependencies(Stream.of(template))
                         .stream()
                         .map(source::find)
-                        .noneMatch(part -> part.has("data_stream") || content(part).findRefusal().isPresent());
+                        .noneMatch(part -> (part.has("data_stream") && !part.path("data_stream").has("timestamp_field"))
+                                || content(part).findRefusal().isPresent());
     }
 
     /** Returns a warning for each template that the source has deleted, but that stays in the target. */
@@ -147,9 +152,9 @@ record Templates(Clusters clusters, Selection selection, ClusterMetadata source,
         if (ClusterMetadata.kindOf(path).equals("templates") || request.has("template")) {
             var body = request.has("template") ? request.withObjectProperty("template") : request;
             var content = content(findWanted(path));
-            body.set("settings",
-                    new Definition(content.tree(), content.mapping(), findOwnOfTarget(path).keySet()).copiedSettings());
-            body.set("mappings", content.mapping().isObject() ? content.mapping() : body.objectNode());
+            var own = new HashSet<>(content.own());
+            own.addAll(findOwnOfTarget(path).keySet());
+            body.setAll(new Definition(content.tree(), content.mapping(), own).toRequest());
             body.set("aliases", Canonical.aliases(body.path("aliases")));
         }
         return request;
@@ -190,7 +195,10 @@ record Templates(Clusters clusters, Selection selection, ClusterMetadata source,
         return Canonical.digest(Canonical.template(template).set("settings", content(template).copiedSettings()));
     }
 
+    /** Unlike a copy, a template keeps its lifecycle settings. It applies only while its cluster is active. */
     private static Definition content(JsonNode template) {
-        return Definition.of(Canonical.content(template));
+        var content = Definition.of(Canonical.content(template));
+        return new Definition(content.tree(), content.mapping(),
+                content.settings().keySet().stream().filter(Lifecycle::isSetting).collect(Collectors.toSet()));
     }
 }

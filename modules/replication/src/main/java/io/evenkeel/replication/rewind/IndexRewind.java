@@ -44,16 +44,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Rewinds one index. It saves the unreplicated writes, and stores the positions from which regular replication then
- * undoes them. It changes no document of the index itself. Each step can be repeated after a crash, or by a second
- * process.
+ * undoes them. It changes no document of the index itself, but carries new log lines over to the source. Each step can
+ * be repeated after a crash, or by a second process.
  *
  * @param source null if the source has deleted the index
  * @param back the entry in the registry of the source if replication reverses; otherwise null
  * @param own the entry in the registry of the target, if any
  * @param copiedAsOf the source has each write that the target accepted before this time; null if that is not known
+ * @param appends see {@link Selection#appends}
  */
 record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata source, IndexMetadata target,
-        @Nullable FollowedIndex back, @Nullable FollowedIndex own, @Nullable Instant copiedAsOf) {
+        @Nullable FollowedIndex back, @Nullable FollowedIndex own, @Nullable Instant copiedAsOf, boolean appends) {
+
+    /** How many writes a rewind saves, and how many log lines it carries over. Thread-safe. */
+    record Tally(AtomicLong saved, AtomicLong carried) {
+
+        Tally() {
+            this(new AtomicLong(), new AtomicLong());
+        }
+
+        long total() {
+            return saved.get() + carried.get();
+        }
+    }
 
     private StateStore sourceStore() {
         return clusters.source().store();
@@ -159,13 +172,17 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         for (int shard = 0; shard < target.shards(); shard++) {
             var fork = readFork(shard);
             if (fork == null) {
-                return Optional.of(new Flaw(Cause.UNKNOWN, target.name()));
+                return appends ? Optional.empty() : Optional.of(new Flaw(Cause.UNKNOWN, target.name()));
             }
             positions.put(shard, fork.value().reversed(0));
         }
         var stats = clusters.target().readStatsWithClosed(List.of(target)).getOrDefault(target.uuid(), Map.of());
-        return CopyDamage.find(target, positions, stats, (shard, now, position) -> CopyDamage.countLost(clusters,
-                new PrimaryShard(clusters.target(), target, shard, now), position.target()));
+        // A planned switch does not wait for the last log lines, so their positions prove no number of documents.
+        return CopyDamage.find(target, positions, stats,
+                (shard, now, position) -> appends
+                        ? 0
+                        : CopyDamage.countLost(clusters, new PrimaryShard(clusters.target(), target, shard, now),
+                                position.target()));
     }
 
     /**
@@ -215,6 +232,16 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
                         .anyMatch(part -> !here.path(alias).path(part).equals(there.path(alias).path(part))));
     }
 
+    /** Returns whether each shard has a position. Otherwise the copy has never been complete. */
+    boolean hasBegun() throws ClusterException {
+        for (int shard = 0; shard < target.shards(); shard++) {
+            if (readFork(shard) == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Returns why the two indices have no common history from which replication could continue. */
     Optional<String> findLoss() throws ClusterException {
         if (isClosed()) {
@@ -255,18 +282,21 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /**
-     * Returns one read-only task per shard that adds the number of its unreplicated writes to the counter. Call this
-     * only if there is no {@linkplain #findLoss loss}.
+     * Returns one read-only task per shard that counts its unreplicated writes. Call this only if there is no
+     * {@linkplain #findLoss loss}.
      */
-    List<ConcurrencyLimits.Work> countUnreplicated(AtomicLong count, DeleteScanCache scans,
-            ConcurrencyLimits.Work proceed) throws ClusterException {
+    List<ConcurrencyLimits.Work> countUnreplicated(Tally count, DeleteScanCache scans, ConcurrencyLimits.Work proceed)
+            throws ClusterException {
         if (findUnchanged().isPresent()) {
             return List.of();
         }
         return forEachShard(shard -> {
             var _ = open(shard, scans).run(writes -> {
                 proceed.run();
-                count.addAndGet(writes.size());
+                count.saved().addAndGet(writes.size());
+            }, !appends ? null : lines -> {
+                count.carried().addAndGet(lines.size());
+                return Map.of();
             });
         });
     }
@@ -296,10 +326,10 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     /**
      * Performs the rewind. {@link RewindRules} explains the order in which the registry entries change.
      *
-     * @param saved is increased by the number of saved writes
+     * @param saved is increased by what is saved and carried over
      * @param proceed throws if the rewind must be aborted
      */
-    void run(AtomicLong saved, DeleteScanCache scans, ConcurrencyLimits.Work proceed)
+    void run(Tally saved, DeleteScanCache scans, ConcurrencyLimits.Work proceed)
             throws ClusterException, InterruptedException {
         if (back == null) {
             rewindShards(own, saved, scans, proceed);
@@ -365,7 +395,7 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
      *
      * @param expected the entry that the registry of the target must have until the shards are done
      */
-    private void rewindShards(@Nullable FollowedIndex expected, AtomicLong saved, DeleteScanCache scans,
+    private void rewindShards(@Nullable FollowedIndex expected, Tally saved, DeleteScanCache scans,
             ConcurrencyLimits.Work proceed) throws ClusterException, InterruptedException {
         var replaced = new ArrayList<StateStore.@Nullable Stored<Position>>();
         for (int shard = 0; shard < target.shards(); shard++) {
@@ -382,9 +412,9 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
         }));
         proceed.run();
 
-        if (source == null) {
+        if (source == null && !appends) {
             // The source has deleted the index, so this copy will be retired. Delete its positions, so that the retired
-            // copy never expires.
+            // copy never expires. Old logs are meant to expire.
             clusters.store().deletePositions(target);
             return;
         }
@@ -397,12 +427,17 @@ record IndexRewind(Clusters clusters, ServiceId service, @Nullable IndexMetadata
     }
 
     /** Saves the unreplicated writes of one shard, and returns the position from which replication undoes them. */
-    private Position saveShard(int shard, AtomicLong saved, DeleteScanCache scans, ConcurrencyLimits.Work proceed)
+    private Position saveShard(int shard, Tally saved, DeleteScanCache scans, ConcurrencyLimits.Work proceed)
             throws ClusterException, InterruptedException {
         return open(shard, scans).run(writes -> {
             proceed.run();
             new UnreplicatedStore(clusters.target()).save(writes);
-            saved.addAndGet(writes.size());
+            saved.saved().addAndGet(writes.size());
+        }, !appends ? null : lines -> {
+            proceed.run();
+            var left = new ActiveIndex(clusters.source(), requireNonNull(source)).carryOver(lines);
+            saved.carried().addAndGet(lines.size() - left.size());
+            return left;
         });
     }
 

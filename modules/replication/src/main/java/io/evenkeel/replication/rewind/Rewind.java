@@ -10,6 +10,7 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Progress;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Clusters;
@@ -21,6 +22,7 @@ import io.evenkeel.replication.definition.CopyCreator;
 import io.evenkeel.replication.definition.RefusalCheck;
 import io.evenkeel.replication.definition.TemporaryTemplates;
 import io.evenkeel.replication.definition.ViewCheck;
+import io.evenkeel.replication.lifecycle.LifecycleSwitch;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.FollowedIndex;
 import io.evenkeel.replication.rules.IndexMetadata;
@@ -35,12 +37,12 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -66,7 +68,7 @@ public final class Rewind {
      *
      * @param confirmationReason why an operator must confirm this rewind; null if it can run automatically
      */
-    private record Planned(IndexRewind rewind, @Nullable String confirmationReason, AtomicLong unreplicated) {}
+    private record Planned(IndexRewind rewind, @Nullable String confirmationReason, IndexRewind.Tally unreplicated) {}
 
     private final Clusters clusters;
     private final ServiceId service;
@@ -80,6 +82,10 @@ public final class Rewind {
     /** The indices to retire that were never copied, each with the reason for retiring it. */
     private final Map<HiddenIndex, String> uncopied = new LinkedHashMap<>();
     private final List<Planned> rewinds = new ArrayList<>();
+    private final List<LogDrain> drains = new ArrayList<>();
+
+    /** The log indices to retire, because they have expired in the source or are drained. */
+    private final List<IndexMetadata> leftovers = new ArrayList<>();
     private final DeleteScanCache scans = new DeleteScanCache();
     private Progress progress = Progress.NONE;
     /** The source has each write that the target accepted before this time. Null if unknown, and before the plan. */
@@ -102,6 +108,24 @@ public final class Rewind {
     /** Returns whether replication must reverse, in which case nothing may be copied before this rewind has run. */
     public boolean isTurning() {
         return rules.isTurning();
+    }
+
+    /**
+     * Switches the lifecycle policies off in the target, if replication must reverse. Returns a message for each index
+     * whose policy stays on.
+     */
+    public List<String> switchPoliciesOff() throws ClusterException {
+        if (!isTurning()) {
+            return List.of();
+        }
+        var selection = rules.forward().selection();
+        var indices = rules.forward()
+                .target()
+                .indices()
+                .values()
+                .stream()
+                .filter(index -> selection.findPattern(index).isPresent() && selection.findRefusal(index).isEmpty());
+        return new LifecycleSwitch(clusters.target(), events).switchOff(indices.toList());
     }
 
     /** Returns the UUIDs of the two cluster states on which this rewind is based. */
@@ -140,13 +164,18 @@ public final class Rewind {
         for (var each : decide().entrySet()) {
             var turn = findTurn(each.getKey(), each.getValue());
             boolean isUnchanged = turn.isEmpty()
-                    ? each.getValue() instanceof RewindStep.Forget
+                    ? each.getValue() instanceof RewindStep.Forget || isEmptyGeneration(each.getValue())
                     : turn.get().findAliasChange().isEmpty() && turn.get().findUnchanged().isPresent();
             if (!isUnchanged) {
                 return false;
             }
         }
         return true;
+    }
+
+    private boolean isEmptyGeneration(RewindStep step) throws ClusterException {
+        return step instanceof RewindStep.Drain(var target, _) && target.isBacking()
+                && clusters.target().count(target.name()) == 0;
     }
 
     /**
@@ -172,7 +201,11 @@ public final class Rewind {
             return Optional.empty();
         }
         var own = rules.forward().registry().links().get(name);
-        return Optional.of(new IndexRewind(clusters, service, source, target, back, own, copiedAsOf));
+        return Optional.of(new IndexRewind(clusters, service, source, target, back, own, copiedAsOf, appends(target)));
+    }
+
+    private boolean appends(IndexMetadata index) {
+        return rules.forward().selection().appends(index);
     }
 
     /**
@@ -189,20 +222,50 @@ public final class Rewind {
         var last = rules.isTurning() ? clusters.source().store().readReport(service) : null;
         copiedAsOf = last == null ? null : last.findCompleteAsOf(rules.forward().selection());
         var steps = decide();
+        var lost = findStreamsToResync(steps);
         int done = 0;
         for (var each : steps.entrySet()) {
             progress.report("comparing indices", done++, steps.size());
             String name = each.getKey();
-            if (resync.contains(name)) {
-                plan(name, new RewindStep.Resync(rules.forward().target().indices().get(name), "--resync names it",
-                        false));
-            } else {
-                plan(name, each.getValue());
-            }
+            String label = rules.forward().label(name);
+            String reason = resync.contains(label) ? "--resync names it" : lost.get(label);
+            plan(name,
+                    reason == null
+                            ? each.getValue()
+                            : new RewindStep.Resync(rules.forward().target().indices().get(name), reason, false),
+                    proceed);
         }
         progress.report("comparing indices", done, steps.size());
         countUnreplicated(oneAtATime(proceed));
-        return new RewindPlan(entries.stream().sorted(Comparator.comparing(RewindPlan.Entry::index)).toList());
+        return RewindPlan.of(entries);
+    }
+
+    /** Returns why each data stream needs a resync. No generation can be created again without all the others. */
+    private Map<String, String> findStreamsToResync(Map<String, RewindStep> steps) throws ClusterException {
+        var reasons = new HashMap<String, String>();
+        for (var each : steps.entrySet()) {
+            String name = each.getKey();
+            if (!BackingIndex.isName(name)) {
+                continue;
+            }
+            var rewind = each.getValue() instanceof RewindStep.Resume resume
+                    ? Optional.of(resume(resume))
+                    : findTurn(name, each.getValue());
+            var reason = Optional.<String>empty();
+            if (each.getValue() instanceof RewindStep.Resync resync
+                    && rules.forward().source().indices().containsKey(name)) {
+                reason = Optional.of(resync.reason());
+            } else if (rewind.isPresent() && rewind.get().hasBegun()) {
+                reason = rewind.get().findLoss();
+            }
+            reason.ifPresent(text -> reasons.put(BackingIndex.streamOrIndex(name), name + ": " + text));
+        }
+        return reasons;
+    }
+
+    private IndexRewind resume(RewindStep.Resume step) {
+        return new IndexRewind(clusters, service, step.source(), step.target(), null, step.link(), null,
+                appends(step.target()));
     }
 
     /**
@@ -219,6 +282,9 @@ public final class Rewind {
             } else if (rewind.mayChangeDocuments()) {
                 clones.add(rewind.target(), isSkipped.test(rewind.target().name()));
             }
+        }
+        for (var index : leftovers) {
+            clones.addRetired(index, null);
         }
         for (String name : resyncs) {
             var index = rules.forward().target().indices().get(name);
@@ -247,9 +313,9 @@ public final class Rewind {
                         .sum());
         Parallel.run(tasks);
         scans.reportTo(Progress.NONE, 0);
-        rewinds.forEach(planned -> entries.add(new RewindPlan.Entry(planned.rewind().target().name(),
-                RewindPlan.Action.REWIND, planned.unreplicated().get(), planned.confirmationReason(),
-                planned.confirmationReason() != null)));
+        rewinds.forEach(planned -> entries.add(new RewindPlan.Entry(planned.rewind().target().label(),
+                RewindPlan.Action.REWIND, planned.unreplicated().saved().get(), planned.confirmationReason(),
+                planned.confirmationReason() != null, planned.unreplicated().carried().get())));
     }
 
     /**
@@ -289,22 +355,54 @@ public final class Rewind {
         return turn.isPresent() ? turn.get().findUnchanged().isEmpty() : !(step instanceof RewindStep.Forget);
     }
 
-    private void plan(String name, RewindStep step) throws ClusterException {
+    private void plan(String name, RewindStep step, ConcurrencyLimits.Work proceed)
+            throws ClusterException, InterruptedException {
         switch (step) {
-            case RewindStep.Turn(_, var source, var target) -> add(findTurn(name, step).orElseThrow(),
-                    source != null || hasSuccessor(target)
-                            ? null
-                            : "the active cluster has deleted it, and has no complete successor");
-            case RewindStep.Resume(var link, var source, var target) -> {
-                var rewind = new IndexRewind(clusters, service, source, target, null, link, null);
+            case RewindStep.Turn(_, var source, var target) -> {
+                var rewind = findTurn(name, step).orElseThrow();
+                if (appends(target) && !rewind.hasBegun()) {
+                    add(new RewindStep.Drain(target, true), proceed);
+                } else {
+                    add(rewind,
+                            source != null || appends(target) || hasSuccessor(target)
+                                    ? null
+                                    : "the active cluster has deleted it, and has no complete successor");
+                }
+            }
+            case RewindStep.Resume resume -> {
+                var rewind = resume(resume);
                 if (rewind.isStopped()) {
-                    add(rewind, link.isTurned() ? null : "another program has written to the copy");
+                    add(rewind, resume.link().isTurned() ? null : "another program has written to the copy");
                 }
             }
             case RewindStep.Resync resync -> add(name, resync);
+            case RewindStep.Drain drain -> add(drain, proceed);
             case RewindStep.Forget _ -> {
             }
         }
+    }
+
+    private void add(RewindStep.Drain step, ConcurrencyLimits.Work proceed)
+            throws ClusterException, InterruptedException {
+        var old = step.target();
+        if (isEmptyGeneration(step) || !isCopyable(clusters.target(), old)) {
+            return;
+        }
+        String reason = step.isExpected() ? null : "another program has written to the copy";
+        var tally = new IndexRewind.Tally();
+        var home = LogHome.find(clusters.source(), rules.forward().source(), old);
+        if (home.isPresent()) {
+            drains.add(new LogDrain(clusters, service, old, home.get(), copiedAsOf));
+            drains.getLast().count(tally, proceed);
+        } else {
+            changes.putAll(new HiddenIndex(clusters, service, old, clusters.target().count(old.name()), null, null)
+                    .describe("it was never copied, and the active cluster may have expired it"));
+        }
+        if (home.isEmpty() || !old.isBacking()) {
+            leftovers.add(old);
+        }
+        entries.add(new RewindPlan.Entry(old.label(), RewindPlan.Action.DRAIN, tally.saved().get(), reason,
+                reason != null, tally.carried().get()));
     }
 
     /** Returns whether the source has rebuilt this index, under the same name or under one of its aliases. */
@@ -336,7 +434,8 @@ public final class Rewind {
             rewind.findAliasChange()
                     .ifPresent(change -> changes.put(
                             rewind.target().uuid() + "-aliases-" + requireNonNull(change.note()).hashCode(), change));
-            rewinds.add(new Planned(rewind, rewind.findUnknownStop().orElse(confirmationReason), new AtomicLong()));
+            rewinds.add(
+                    new Planned(rewind, rewind.findUnknownStop().orElse(confirmationReason), new IndexRewind.Tally()));
         }
     }
 
@@ -347,8 +446,8 @@ public final class Rewind {
             long documents = resync.target() == null ? 0 : clusters.target().count(name);
             resyncs.add(name);
             listResync(name, resync, source, documents);
-            entries.add(new RewindPlan.Entry(name, RewindPlan.Action.RESYNC, documents, resync.reason(),
-                    !resync.isExpected() && documents > 0));
+            entries.add(new RewindPlan.Entry(rules.forward().label(name), RewindPlan.Action.RESYNC, documents,
+                    resync.reason(), !resync.isExpected() && documents > 0));
         }
     }
 
@@ -384,7 +483,7 @@ public final class Rewind {
             throws ClusterException {
         return source != null && own != null && source.uuid().equals(own.sourceUuid())
                 && target.uuid().equals(own.targetUuid())
-                && !new IndexRewind(clusters, service, source, target, null, own, null).mayHaveOwnData();
+                && !new IndexRewind(clusters, service, source, target, null, own, null, false).mayHaveOwnData();
     }
 
     /** Returns false for an index that replication refuses. A rewind leaves such an index unchanged. */
@@ -403,6 +502,12 @@ public final class Rewind {
     public void run(ReplicationReport report, ConcurrencyLimits.Work proceed)
             throws ClusterException, InterruptedException {
         clusters.store().writeReport(service, report.about(rules.forward().selection().expressions()));
+        prepareLogs();
+        for (var drain : drains) {
+            var tally = new IndexRewind.Tally();
+            drain.run(tally, proceed);
+            events.accept(describe(drain.old(), tally));
+        }
         for (var each : uncopied.entrySet()) {
             if (!each.getKey().saveDocuments(proceed)) {
                 changes.putAll(each.getKey().describe(each.getValue()));
@@ -413,12 +518,20 @@ public final class Rewind {
         // is now active.
         new TemporaryTemplates(clusters.source()).removeLeftovers(rules.forward().selection()::includes,
                 clusters.clock().instant());
+        for (var index : leftovers) {
+            proceed.run();
+            new CopyCreator(clusters, events).retire(index.name(), rules.forward());
+        }
         // After a crash, the rewind resumes only if some index still has a registry entry for the old direction. So
         // resync the indices with such an entry last.
         resyncs.sort(Comparator.comparing(name -> rules.findBack(name) != null));
+        var resynced = new HashSet<String>();
         for (String name : resyncs) {
             proceed.run();
-            new CopyCreator(clusters, events).resync(name, rules.forward());
+            var creator = new CopyCreator(clusters, events);
+            if (!BackingIndex.isName(name) || resynced.add(BackingIndex.streamOrIndex(name))) {
+                creator.resync(name, rules.forward());
+            }
             forgetBack(name);
         }
         saveUnreplicated(proceed);
@@ -427,22 +540,60 @@ public final class Rewind {
         }
     }
 
-    private void saveUnreplicated(ConcurrencyLimits.Work proceed) throws ClusterException, InterruptedException {
-        long total = rewinds.stream().mapToLong(planned -> planned.unreplicated().get()).sum();
-        var saved = new AtomicLong();
-        var reporting = oneAtATime(() -> {
-            proceed.run();
-            if (total > 0) {
-                progress.report("saving writes", Math.min(saved.get(), total), total);
+    /**
+     * Switches the policies off, and removes the write blocks that they have set on logs which are about to change. A
+     * user who may not change policies can still rewind, and the writer alerts about them.
+     */
+    private void prepareLogs() throws ClusterException {
+        try {
+            switchPoliciesOff().forEach(events);
+        } catch (ClusterException failed) {
+            if (failed.kind() != ClusterException.Kind.REFUSED) {
+                throw failed;
             }
-        });
+            events.accept("failed to switch the lifecycle policies off: " + failed.getMessage());
+        }
+        var changing = new ArrayList<>(drains.stream().map(LogDrain::old).filter(IndexMetadata::isBacking).toList());
+        for (var planned : rewinds) {
+            var rewind = planned.rewind();
+            if (rewind.appends() && rewind.source() != null && !rewind.isClosed() && rewind.mayChangeDocuments()) {
+                changing.add(rewind.target());
+            }
+        }
+        for (var index : changing) {
+            if ("true".equals(clusters.target().state().readDefinition(index).value("blocks.write"))) {
+                clusters.target()
+                        .client()
+                        .send("PUT", ReplicatedCluster.path(index.name()) + "/_settings",
+                                "{\"index.blocks.write\": null}")
+                        .orThrow();
+                events.accept(index.name() + ": removed its write block, because it must follow the active cluster");
+            }
+        }
+    }
+
+    private void saveUnreplicated(ConcurrencyLimits.Work proceed) throws ClusterException, InterruptedException {
+        long total = rewinds.stream().mapToLong(planned -> planned.unreplicated().total()).sum();
+        long before = 0;
         for (var planned : rewinds) {
             proceed.run();
-            long before = saved.get();
-            planned.rewind().run(saved, scans, reporting);
-            events.accept(planned.rewind().target().name() + ": saved "
-                    + Counts.exact(saved.get() - before, "unreplicated write"));
+            var tally = new IndexRewind.Tally();
+            long done = before;
+            planned.rewind().run(tally, scans, oneAtATime(() -> {
+                proceed.run();
+                if (total > 0) {
+                    progress.report("saving writes", Math.min(done + tally.total(), total), total);
+                }
+            }));
+            before += tally.total();
+            events.accept(describe(planned.rewind().target(), tally));
         }
+    }
+
+    private static String describe(IndexMetadata index, IndexRewind.Tally tally) {
+        long carried = tally.carried().get();
+        return index.name() + ": saved " + Counts.exact(tally.saved().get(), "unreplicated write")
+                + (carried == 0 ? "" : ", and carried " + Counts.exact(carried, "log line") + " over");
     }
 
     /**

@@ -11,6 +11,7 @@ import io.evenkeel.replication.cluster.PointInTime;
 import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.cluster.UnreplicatedStore;
 import io.evenkeel.replication.definition.ReadFormat;
+import io.evenkeel.replication.rules.Claim;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
@@ -24,12 +25,15 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the writes and deletes in one shard of the target that the source lacks. Read-only, and not reusable.
+ * Finds the writes and deletes in one shard of the target that the source lacks. It changes nothing by itself, and is
+ * not reusable.
  *
  * <p>
  * Unreplicated writes are the documents above the {@link Fork} that differ from the source. Unreplicated deletes are
@@ -52,9 +56,11 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
      * @param isExact false if the source was itself in the middle of a rewind. A difference may then come from a write
      *     in the source
      * @param at a time at or before that point; null if none is known
+     * @param highestCopied the source may have received the documents of the target up to this sequence number
+     * @param claimed the ids of further documents that replication may have written
      */
-    record Fork(Position position, long deletedUpTo, List<DocumentId> differing, boolean isExact,
-            @Nullable Instant at) {
+    record Fork(Position position, long deletedUpTo, List<DocumentId> differing, boolean isExact, @Nullable Instant at,
+            long highestCopied, Set<String> claimed) {
 
         /**
          * Derives the last common point of both shards when replication reverses.
@@ -63,11 +69,20 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
          */
         static Fork turning(Position old, long term, @Nullable Instant at) {
             return new Fork(old.turned(term), old.source().deletedUpTo(), old.findDiffering(), !old.awaitsUndo(),
-                    old.awaitsUndo() ? null : at);
+                    old.awaitsUndo() ? null : at, old.source().highestCopied(), listClaimed(old));
         }
 
         static Fork resuming(Position position) {
-            return new Fork(position, position.target().ownUpTo(), List.of(), !position.awaitsUndo(), null);
+            return new Fork(position, position.target().ownUpTo(), List.of(), !position.awaitsUndo(), null,
+                    position.target().ownUpTo(), listClaimed(position));
+        }
+
+        private static Set<String> listClaimed(Position position) {
+            return position.target().claims().stream().map(Claim::id).collect(Collectors.toSet());
+        }
+
+        boolean mayHaveCopied(Hit inTarget) {
+            return inTarget.seqNo() <= highestCopied || claimed.contains(inTarget.id());
         }
     }
 
@@ -81,11 +96,22 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
         void visit(Map<String, UnreplicatedWrite> writes) throws ClusterException, InterruptedException;
     }
 
+    /** Receives the log lines that the source has never had. */
+    @FunctionalInterface
+    interface Carrier {
+
+        /** Returns the lines that it has not carried over. They are visited like any other unreplicated write. */
+        Map<String, UnreplicatedWrite> carry(Map<String, UnreplicatedWrite> lines)
+                throws ClusterException, InterruptedException;
+    }
+
     /**
      * Passes all unreplicated writes to the visitor, and returns the position from which the target can follow the
      * source. Store that position only after every visited write has been saved.
+     *
+     * @param carrier null unless the index has logs
      */
-    Position run(Visitor visitor) throws ClusterException, InterruptedException {
+    Position run(Visitor visitor, @Nullable Carrier carrier) throws ClusterException, InterruptedException {
         long end = target.awaitDurable().stats().maxSeqNo();
         var ids = new LinkedHashSet<DocumentId>();
         Visitor keepingIds = writes -> {
@@ -98,7 +124,14 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
         };
         try (var inTarget = open(target); var inSource = source == null ? null : open(source)) {
             ShardListing.Visitor writes = page -> keepingIds.visit(findWrites(page, inSource));
-            inTarget.read(SeqNoRange.above(fork.position().target().ownUpTo()), format.inTarget(), writes);
+            var aboveFork = SeqNoRange.above(fork.position().target().ownUpTo());
+            if (carrier == null || inSource == null) {
+                inTarget.read(aboveFork, format.inTarget(), writes);
+            } else {
+                boolean mayHaveDeleted = mayHaveDeleted(inSource);
+                inTarget.read(aboveFork, format.inTarget(),
+                        page -> keepingIds.visit(carry(page, findWrites(page, inSource), mayHaveDeleted, carrier)));
+            }
             for (var part : fork.differing()
                     .stream()
                     .map(DocumentId::id)
@@ -116,8 +149,37 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
                 throw FailureCode.TRANSIENT.exception(
                         target.index().name() + " still gets writes in " + clusters.target().client().name());
             }
-            return fork.position().rewound(end, documents, ids);
+            var rewound = fork.position().rewound(end, documents, ids);
+            boolean mayHaveCarried = carrier != null && source != null && end > fork.position().target().ownUpTo()
+                    && source.term() == rewound.source().term();
+            return mayHaveCarried
+                    ? rewound.carriedOver(requireNonNull(source).awaitDurable().stats().maxSeqNo())
+                    : rewound;
         }
+    }
+
+    /** Passes the new lines among the writes to the carrier, and returns the writes that remain to be saved. */
+    private Map<String, UnreplicatedWrite> carry(List<Hit> page, Map<String, UnreplicatedWrite> writes,
+            boolean mayHaveDeleted, Carrier carrier) throws ClusterException, InterruptedException {
+        var lines = new LinkedHashMap<String, UnreplicatedWrite>();
+        for (var hit : page) {
+            var write = writes.get(key(hit));
+            // The source may lack a line because it has deleted it, and must not get that one back.
+            if (write != null && write.wasAbsent() && hit.version() == 1
+                    && !(mayHaveDeleted && fork.mayHaveCopied(hit))) {
+                lines.put(key(hit), write);
+            }
+        }
+        writes.keySet().removeAll(lines.keySet());
+        writes.putAll(carrier.carry(lines));
+        return writes;
+    }
+
+    /** Returns false if each write to the source since the fork has left a document, so that none was a delete. */
+    private boolean mayHaveDeleted(PointInTime inSource) throws ClusterException {
+        long from = fork.position().source().copiedUpTo();
+        long upTo = Math.max(from, requireNonNull(source).stats().checkpoint());
+        return inSource.count(new SeqNoRange(from, upTo)) != upTo - from;
     }
 
     /**
@@ -196,11 +258,7 @@ record ShardRewind(Clusters clusters, ServiceId service, @Nullable PrimaryShard 
     private void addIfUnreplicated(Hit hit, @Nullable Hit other, Map<String, UnreplicatedWrite> writes)
             throws ClusterException {
         byte[] document = hit.source();
-        if (!UnreplicatedStore.canSave(hit)) {
-            throw FailureCode.REWIND_IMPOSSIBLE.exception("document " + hit.id() + " of " + target.index().name()
-                    + " is too large to save, or is not JSON in UTF-8. Save a copy, then delete it in "
-                    + clusters.target().client().name());
-        }
+        UnreplicatedStore.requireSavable(hit, target.index(), clusters.target());
         if (other == null || !other.matches(hit.routing(), document, format.digester())
                 || (keepsVersions() && hit.version() > other.version())) {
             writes.put(key(hit), describe(hit, document, other));

@@ -103,7 +103,7 @@ public final class WriteRecovery {
         for (var saver : List.of(passive, active)) {
             new UnreplicatedStore(saver).forEach(service, (_, write) -> {
                 if (filter.selects(write)) {
-                    indices.removeIf(pattern -> pattern.selects(write.index(), write.aliases()));
+                    indices.removeIf(pattern -> WriteFilter.matches(pattern, write));
                     ids.remove(write.id());
                 }
             });
@@ -323,9 +323,7 @@ public final class WriteRecovery {
      * @param requests one for each write in {@code due}
      */
     private List<Judged> apply(List<Judged> due, List<Write> requests, IndexMetadata index) throws ClusterException {
-        var request = new BulkRequest(requests, index.name(), false);
-        var response = active.bulk(index, request.body());
-        var outcomes = request.evaluate(response);
+        var outcomes = new ActiveIndex(active, index).write(requests);
         var judged = new ArrayList<Judged>();
         for (int i = 0; i < due.size(); i++) {
             var write = due.get(i).write();
@@ -334,7 +332,7 @@ public final class WriteRecovery {
                 case WriteOutcome.Outdated _ -> conflict(write, CHANGED);
                 case WriteOutcome.Refused(String reason) -> new Judged(write, due.get(i).state(), reason);
                 case WriteOutcome.Deferred deferred -> {
-                    if (response.body().path("items").path(i).findPath("status").asInt() != 409) {
+                    if (!deferred.equals(BulkRequest.CHANGED)) {
                         throw deferred.exception();
                     }
                     yield conflict(write, CHANGED);

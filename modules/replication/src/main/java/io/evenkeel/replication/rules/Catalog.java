@@ -1,5 +1,7 @@
 package io.evenkeel.replication.rules;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,6 +19,15 @@ public record Catalog(String clusterUuid, String stateUuid, long version, Map<St
     public @Nullable IndexMetadata find(String name, @Nullable String uuid) {
         var index = indices.get(name);
         return index != null && index.uuid().equals(uuid) ? index : null;
+    }
+
+    /** Returns the backing indices of a data stream, oldest first. The last one is its write index. */
+    public List<IndexMetadata> generations(String stream) {
+        return indices.values()
+                .stream()
+                .filter(index -> index.isBacking() && index.label().equals(stream))
+                .sorted(Comparator.comparingLong(IndexMetadata::generation))
+                .toList();
     }
 
     /** Returns the names of the indices that each alias points to. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import io.evenkeel.elasticsearch.client.Sources;
 import io.evenkeel.elasticsearch.definition.IndexSettings;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
+import io.evenkeel.elasticsearch.index.IndexVersion;
 import io.evenkeel.elasticsearch.index.Storage;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -143,6 +144,13 @@ public record Definition(JsonNode tree, JsonNode mapping, Set<String> own) {
             }
         });
         return copied;
+    }
+
+    /** Returns the mapping and the {@link #copiedSettings}, as a request for a new index or a template names them. */
+    public ObjectNode toRequest() {
+        var request = JsonNodeFactory.instance.objectNode();
+        request.set("settings", copiedSettings());
+        return request.set("mappings", mapping.isObject() ? mapping : request.objectNode());
     }
 
     /**

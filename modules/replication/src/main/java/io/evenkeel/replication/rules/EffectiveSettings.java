@@ -2,6 +2,7 @@ package io.evenkeel.replication.rules;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import io.evenkeel.elasticsearch.index.IndexVersion;
 import io.evenkeel.elasticsearch.index.Storage;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,9 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.elasticsearch.index.BackingIndex;
+import io.evenkeel.elasticsearch.index.Rollover;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -19,10 +23,34 @@ import java.util.stream.Stream;
  */
 public record IndexMetadata(String name, String uuid, Instant createdAt, int shards, int routingShards, boolean isOpen,
         boolean isHidden, boolean hidesMetadata, boolean blocksReads, List<Long> primaryTerms, long version,
-        Set<String> aliases, Set<String> rolledOver) {
+        Set<String> aliases, Set<String> rolledOver, boolean isOfOpenSearch) {
 
-    /** Returns the name of the index and its aliases. */
+    public IndexMetadata(String name, String uuid, Instant createdAt, int shards, int routingShards, boolean isOpen,
+            boolean isHidden, boolean hidesMetadata, boolean blocksReads, List<Long> primaryTerms, long version,
+            Set<String> aliases, Set<String> rolledOver) {
+        this(name, uuid, createdAt, shards, routingShards, isOpen, isHidden, hidesMetadata, blocksReads, primaryTerms,
+                version, aliases, rolledOver, false);
+    }
+
+    /** Returns whether the index is a generation of a data stream. */
+    public boolean isBacking() {
+        return BackingIndex.isName(name);
+    }
+
+    /** Returns the name by which users know the index. For a backing index, that is the name of its data stream. */
+    public String label() {
+        return isBacking() && !isOfOpenSearch
+                ? Rollover.stem(name.substring(BackingIndex.PREFIX.length()))
+                : BackingIndex.streamOrIndex(name);
+    }
+
+    /** Call this only if the index {@link #isBacking}. */
+    public long generation() {
+        return requireNonNull(BackingIndex.parse(name)).generation();
+    }
+
+    /** Returns the name of the index, and those of its aliases or its data stream. */
     public Stream<String> names() {
-        return Stream.concat(Stream.of(name), aliases.stream());
+        return Stream.concat(isBacking() ? Stream.of(name, label()) : Stream.of(name), aliases.stream());
     }
 }

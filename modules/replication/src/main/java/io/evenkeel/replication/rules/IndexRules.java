@@ -1,16 +1,20 @@
 package io.evenkeel.replication.rules;
 
-import java.util.HashMap;
 import static java.util.Objects.requireNonNull;
 
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,12 +46,49 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
      */
     public SortedSet<String> names() {
         var names = selection.findNames(source);
+        findStreams().forEach(stream -> streams().findExpired(stream).forEach(index -> names.remove(index.name())));
         for (var link : registry.links().entrySet()) {
             if (isSelected(link.getKey(), link.getValue())) {
                 names.add(link.getKey());
             }
         }
         return names;
+    }
+
+    public StreamRules streams() {
+        return new StreamRules(source, target, registry);
+    }
+
+    /** Returns the names of the selected data streams of the source. */
+    public SortedSet<String> findStreams() {
+        return source.indices()
+                .values()
+                .stream()
+                .filter(index -> index.isBacking() && selection.findPattern(index).isPresent()
+                        && selection.findRefusal(index).isEmpty())
+                .map(IndexMetadata::label)
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** See {@link IndexMetadata#label}. */
+    public String label(String name) {
+        var index = source.indices().get(name);
+        return index == null ? BackingIndex.streamOrIndex(name) : index.label();
+    }
+
+    /** Returns the caveats of the selected data streams, by their names. */
+    public SortedMap<String, Caveat> findStreamCaveats() {
+        var caveats = new TreeMap<String, Caveat>();
+        for (String stream : findStreams()) {
+            var expired = streams().findExpired(stream);
+            if (!expired.isEmpty()) {
+                caveats.put(stream,
+                        Caveat.untilResync("the target has already deleted its generations up to "
+                                + expired.getLast().name()
+                                + ", so searches find fewer old lines there until the source deletes them too"));
+            }
+        }
+        return caveats;
     }
 
     /**
@@ -257,7 +298,7 @@ public record IndexRules(Selection selection, Catalog source, Catalog target, Re
         if (recreated != null && isRestored(recreated, link)) {
             return RESTORED;
         }
-        if (recreated == null && copy != null && isStillNeeded(copy, isReady)) {
+        if (recreated == null && copy != null && (isStillNeeded(copy, isReady) || streams().awaitsRollover(copy))) {
             return new Step.AwaitSuccessor();
         }
         return new Step.Retire(link, target.find(name, link.targetUuid()));

@@ -145,6 +145,11 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 null, null);
     }
 
+    /** Returns the position of a shard that has received writes before, but has no documents left. */
+    public static Position startEmptied(ShardStats source, long term, ShardStats target) {
+        return start(source, term, target).with(new Target(target.history(), target.maxSeqNo(), 0, Claims.NONE));
+    }
+
     public static Position start(ShardStats source, long term, ShardStats target) {
         return new Position(Source.at(source.history(), term, -1), new Target(target.history(), -1, 0, Claims.NONE),
                 Map.of(), List.of(), null, null, null);
@@ -401,6 +406,15 @@ public record Position(Source source, Target target, Map<String, Rejected> rejec
                 Math.max(source.copiedUpTo(), Objects.requireNonNullElse(rewoundAt, -1L)), null, versions)
                 .withWrittenUpTo(-1)
                 .needingSearchForDeletes();
+    }
+
+    /**
+     * Returns the position after a rewind has carried documents over to the source, up to this sequence number. The
+     * target already has them, so it must look them up instead of trying to create them.
+     */
+    public Position carriedOver(long seqNo) {
+        return with(new Source(source.history(), source.term(), source.copiedUpTo(),
+                Math.max(source.highestCopied(), seqNo), source.writtenUpTo(), source.deletedUpTo()));
     }
 
     /** Returns whether the target may still contain writes that a rewind has saved but not yet undone. */

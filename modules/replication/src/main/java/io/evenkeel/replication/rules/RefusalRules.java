@@ -1,11 +1,11 @@
 package io.evenkeel.replication.rules;
 
+import io.evenkeel.elasticsearch.index.IndexVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Finds the reasons in the definition of an index why it cannot be copied exactly. Modes and kinds of storage are
@@ -18,11 +18,9 @@ public final class RefusalRules {
             Refusal.ofAnyCopy("it has documents without sequence numbers", RefusalRules.USE_THE_QUEUE);
 
     private static final String USE_THE_QUEUE = "Write it through the queue, or restore snapshots";
-    private static final Pattern LIFECYCLE = Pattern.compile(
-            "lifecycle\\.name|(plugins|opendistro)\\.index_state_management\\.(policy_id|rollover_alias|auto_manage)");
 
-    private static final Set<String> MODES = Set.of("standard", "lookup", "vectordb_document");
-    private static final Set<String> SOURCE_MODES = Set.of("stored");
+    private static final Set<String> MODES = Set.of("standard", "logsdb", "lookup", "vectordb_document");
+    private static final Set<String> SOURCE_MODES = Set.of("stored", "synthetic");
     /** The stores that keep a writable index in local files. */
     private static final Set<String> STORES =
             Set.of("fs", "hybridfs", "mmapfs", "niofs", "simplefs", "smb_mmap_fs", "smb_nio_fs", "smb_simple_fs");
@@ -60,9 +58,7 @@ public final class RefusalRules {
     /** Returns why not even an existing copy can follow this index. */
     static Optional<Refusal> findUncopyable(Definition index) {
         var source = index.mapping().path("_source");
-        if (hasLifecycle(index)) {
-            return refuse("it has a lifecycle policy", "Write logs through the queue, with mode: append");
-        }
+
         if (index.is("disable_sequence_numbers", "true")) {
             return refuse("it has no sequence numbers", USE_THE_QUEUE);
         }
@@ -79,13 +75,10 @@ public final class RefusalRules {
         if (!source.path("includes").isEmpty() || !source.path("excludes").isEmpty()) {
             return refuse("its _source is filtered, so a copy would lack fields", USE_THE_QUEUE);
         }
-        if (index.is("mode", "logsdb|time_series")) {
-            return refuse("it has index.mode: " + index.value("mode")
-                    + ", which rebuilds _source from its fields, so a copy would differ", USE_THE_QUEUE);
-        }
-        if (source.path("mode").asText().equals("synthetic") || index.is("mapping.source.mode", "synthetic")
-                || index.is("derived_source.enabled", "true")) {
-            return refuse("it rebuilds _source from its fields, so a copy would differ", USE_THE_QUEUE);
+        if (index.is("mode", "time_series") || index.is("logsdb.route_on_sort_fields", "true")) {
+            return refuse(
+                    "it routes documents by their fields (index.mode time_series, or route_on_sort_fields), so a copy cannot keep their ids",
+                    USE_THE_QUEUE);
         }
         if (index.is("final_pipeline", "(?!_none$).+")) {
             return refuse("it has a final pipeline, which would run again in the target",
@@ -94,19 +87,11 @@ public final class RefusalRules {
         if (hasSemanticField(index)) {
             return refuse("it has a semantic field, which the target would compute again", USE_THE_QUEUE);
         }
-        return Optional.empty();
+        return RebuiltSource.findRefusal(index);
     }
 
     private static Optional<Refusal> refuse(String cause, String advice) {
         return Optional.of(Refusal.ofAnyCopy(cause, advice));
-    }
-
-    private static boolean hasLifecycle(Definition index) {
-        return index.settings()
-                .entrySet()
-                .stream()
-                .anyMatch(setting -> LIFECYCLE.matcher(setting.getKey()).matches()
-                        && !setting.getValue().asText().matches("|false"));
     }
 
     private static boolean hasSemanticField(Definition index) {

@@ -3,6 +3,7 @@ package io.evenkeel.replication.rules;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -40,6 +41,11 @@ public record RetiredCopy(String name, String uuid, Instant at, @Nullable Follow
     /** Returns a copy that has just been retired, and is not yet known to be safe to expire. */
     public static RetiredCopy of(IndexMetadata index, Instant now, @Nullable FollowedIndex deleted) {
         return new RetiredCopy(index.name(), index.uuid(), now, deleted, false, false);
+    }
+
+    /** Returns the name by which patterns have selected the index. */
+    String label() {
+        return BackingIndex.streamOrIndex(name);
     }
 
     public RetiredCopy expiring() {

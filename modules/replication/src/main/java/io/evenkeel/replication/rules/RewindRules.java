@@ -1,5 +1,6 @@
 package io.evenkeel.replication.rules;
 
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,6 +80,9 @@ public record RewindRules(IndexRules forward, Registry back) {
             }
             return Optional.of(turn(name, old, target));
         }
+        if (target != null && (own == null || own.targetUuid() == null) && isDrained(target, isTurning)) {
+            return Optional.of(new RewindStep.Drain(target, isTurning));
+        }
         if (own != null) {
             return resume(name, own, target);
         }
@@ -95,13 +99,37 @@ public record RewindRules(IndexRules forward, Registry back) {
                 .of(new RewindStep.Resync(target, "the two clusters have different data under this name", false));
     }
 
+    /** Without a reversal, this applies only to a stream whose other generations are copies. */
+    private boolean isDrained(IndexMetadata target, boolean isTurning) {
+        if (isTurning) {
+            return forward.selection().appends(target);
+        }
+        return target.isBacking()
+                && forward.target().generations(target.label()).stream().anyMatch(forward.streams()::isCopy);
+    }
+
+    /** Returns whether the target lacks this generation and all older ones, as when its own policy has deleted them. */
+    private boolean hasExpired(String name) {
+        var backing = BackingIndex.parse(name);
+        if (backing == null) {
+            return false;
+        }
+        var kept = forward.target().generations(backing.stream());
+        return !kept.isEmpty() && kept.getFirst().generation() > backing.generation();
+    }
+
     private boolean isRefused(@Nullable IndexMetadata index) {
         return index != null && forward.selection().findRefusal(index).isPresent();
     }
 
     private RewindStep turn(String name, FollowedIndex old, @Nullable IndexMetadata target) {
         if (target == null) {
-            return new RewindStep.Resync(null, "the old cluster has lost it", true);
+            return hasExpired(name)
+                    ? new RewindStep.Forget()
+                    : new RewindStep.Resync(null, "the old cluster has lost it", true);
+        }
+        if (old.targetUuid() == null && forward.selection().appends(target)) {
+            return new RewindStep.Drain(target, true);
         }
         if (old.targetUuid() == null) {
             return new RewindStep.Resync(target, "it was never copied to the active cluster", false);

@@ -28,6 +28,14 @@ public sealed interface RewindStep {
      */
     record Resync(@Nullable IndexMetadata target, String reason, boolean isExpected) implements RewindStep {}
 
+    /**
+     * Carries the lines of a log index over to the new source, because the index was never copied there. A generation
+     * of a data stream is then emptied, and any other index is retired.
+     *
+     * @param isExpected whether a reversal explains the lines. Otherwise an operator must confirm the step
+     */
+    record Drain(IndexMetadata target, boolean isExpected) implements RewindStep {}
+
     /** Removes the registry entries that are left over from an earlier direction. */
     record Forget() implements RewindStep {}
 }

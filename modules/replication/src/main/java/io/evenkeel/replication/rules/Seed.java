@@ -1,10 +1,12 @@
 package io.evenkeel.replication.rules;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.stream.Stream;
-import java.util.UUID;
 import static java.util.Objects.requireNonNull;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The stored state of a copy that is being seeded: restored from a snapshot that replication takes for that purpose.
  * Each step follows from this record, so any process can continue. Immutable.

@@ -1,6 +1,7 @@
 package io.evenkeel.replication.rules;
 
 import org.jspecify.annotations.Nullable;
+
 /** Chooses the next step of a {@link Seed}. When in doubt, it leaves the index of the target alone. */
 public final class SeedRules {
 

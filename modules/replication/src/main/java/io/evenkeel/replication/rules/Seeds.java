@@ -1,13 +1,15 @@
 package io.evenkeel.replication.rules;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
-import static java.util.Objects.requireNonNull;
+import org.jspecify.annotations.Nullable;
+
 /**
  * All {@link Seed}s of a target, and the snapshots that are left to delete. It is a single document beside the
  * {@link Registry}, because an older version would drop it from the registry. Immutable.

@@ -2,7 +2,7 @@ package io.evenkeel.replication.rules;
 
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
-import io.evenkeel.elasticsearch.index.Rollover;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -18,11 +18,15 @@ import java.util.stream.Stream;
  *
  * @param expressions names or patterns of indices or aliases, each with its exclusions. See {@link IndexPattern}
  * @param queued the names or aliases of the indices that are written through the queue
+ * @param appended the {@link #patterns} with {@code mode: append}
  */
-public record Selection(List<String> expressions, Set<String> queued) {
+public record Selection(List<String> expressions, Set<String> queued, Set<String> appended) {
 
-    private static final String BACKING_INDEX = ".ds-";
     private static final Pattern INDEX_NAME = Pattern.compile("(?![-_+]|\\.+$)[^/\\\\*?\"<>|#, ]{1,255}");
+
+    public Selection(List<String> expressions, Set<String> queued) {
+        this(expressions, queued, Set.of());
+    }
 
     /** Returns the names and patterns without their exclusions. */
     public List<String> patterns() {
@@ -38,8 +42,8 @@ public record Selection(List<String> expressions, Set<String> queued) {
      * streams.
      */
     public Optional<String> findPattern(IndexMetadata index) {
-        if (index.name().startsWith(BACKING_INDEX)) {
-            String stream = label(index.name());
+        if (index.isBacking()) {
+            String stream = index.label();
             return parsed().filter(pattern -> !ReservedNames.contains(stream) && pattern.selects(stream, Set.of()))
                     .map(IndexPattern::inclusion)
                     .findFirst();
@@ -65,7 +69,8 @@ public record Selection(List<String> expressions, Set<String> queued) {
      * Returns whether a registry entry claims to belong to this selection: a pattern has selected its index, or matches
      * its name or one of its aliases. That alone proves nothing, because stored state can be forged.
      */
-    public boolean claims(String name, FollowedIndex link) {
+    public boolean claims(String index, FollowedIndex link) {
+        String name = BackingIndex.streamOrIndex(index);
         return parsed().anyMatch(pattern -> (pattern.inclusion().equals(link.selectedBy()) && !pattern.excludes(name))
                 || pattern.selects(name, link.aliases()));
     }
@@ -88,7 +93,7 @@ public record Selection(List<String> expressions, Set<String> queued) {
         if (isStillSelected(copy)) {
             return Optional.of(copy.deleted().selectedBy());
         }
-        return parsed().filter(pattern -> pattern.selects(copy.name(), Set.of()))
+        return parsed().filter(pattern -> pattern.selects(copy.label(), Set.of()))
                 .map(IndexPattern::inclusion)
                 .findFirst();
     }
@@ -98,7 +103,8 @@ public record Selection(List<String> expressions, Set<String> queued) {
      * are ignored.
      */
     public boolean includes(String nameOrPattern) {
-        return !ReservedNames.contains(nameOrPattern) && parsed().anyMatch(pattern -> pattern.includes(nameOrPattern));
+        String name = BackingIndex.streamOrIndex(nameOrPattern);
+        return !ReservedNames.contains(name) && parsed().anyMatch(pattern -> pattern.includes(name));
     }
 
     /**
@@ -112,7 +118,7 @@ public record Selection(List<String> expressions, Set<String> queued) {
 
     /** Returns whether a pattern matches this index name and does not exclude it. */
     public boolean selects(String index) {
-        return parsed().anyMatch(pattern -> pattern.selects(index, Set.of()));
+        return parsed().anyMatch(pattern -> pattern.selects(BackingIndex.streamOrIndex(index), Set.of()));
     }
 
     /**
@@ -120,14 +126,14 @@ public record Selection(List<String> expressions, Set<String> queued) {
      * name of the clone includes a hash of that pattern.
      */
     public boolean covers(RetiredCopy copy) {
-        return (!ReservedNames.contains(copy.name()) && selects(copy.name())) || isStillSelected(copy);
+        return (!ReservedNames.contains(copy.label()) && selects(copy.name())) || isStillSelected(copy);
     }
 
     /** Returns whether the pattern that selected a deleted index still exists, and does not exclude that index. */
     private boolean isStillSelected(RetiredCopy copy) {
         var deleted = copy.deleted();
         return deleted != null && parsed().anyMatch(
-                pattern -> pattern.inclusion().equals(deleted.selectedBy()) && !pattern.excludes(copy.name()));
+                pattern -> pattern.inclusion().equals(deleted.selectedBy()) && !pattern.excludes(copy.label()));
     }
 
     /**
@@ -147,20 +153,25 @@ public record Selection(List<String> expressions, Set<String> queued) {
         return INDEX_NAME.matcher(text).matches();
     }
 
-    /** Returns the name to show to users. For a backing index, that is the name of its data stream. */
-    public static String label(String index) {
-        return index.startsWith(BACKING_INDEX) ? Rollover.stem(index.substring(BACKING_INDEX.length())) : index;
+    /**
+     * Returns whether an index has log lines, which shippers only ever create. No write block protects such an index,
+     * and a rewind carries its lines over.
+     */
+    public boolean appends(IndexMetadata index) {
+        var pattern = findPattern(index);
+        return pattern.isPresent() && (index.isBacking() || appended.contains(pattern.get()));
     }
 
     /**
-     * Returns why this index cannot be replicated, judging only by its name and aliases, and what to use instead.
-     * Examples are data streams and system indices.
+     * Returns why this index cannot be replicated, judging only by its name and aliases, and what to use instead. An
+     * example is a system index.
      */
     public Optional<String> findRefusal(IndexMetadata index) {
-        if (index.name().startsWith(BACKING_INDEX)) {
-            return Optional.of("it is a data stream. Write logs through the queue, with mode: append");
+        if (index.isBacking() && !index.isOfOpenSearch()) {
+            return Optional
+                    .of("it is a data stream of Elasticsearch. Write its logs through the queue, with mode: append");
         }
-        if (ReservedNames.contains(index.name())) {
+        if (ReservedNames.contains(index.label())) {
             return Optional.of("it belongs to the cluster itself, or to Evenkeel. Each cluster has its own");
         }
         if (index.names().anyMatch(queued::contains)) {

@@ -1,15 +1,16 @@
 package io.evenkeel.replication.seed;
 
-import java.util.ArrayList;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
 import io.evenkeel.replication.cluster.Clusters;
-import java.util.function.Consumer;
-import java.util.List;
 import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Registry;
 import io.evenkeel.replication.rules.Seeds;
 import io.evenkeel.replication.rules.Selection;
-import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
 /** Deletes the snapshots of the seeds that have ended, and ends those that a move of traffic has left behind. */
 public record SeedCleanup(Clusters clusters, Selection selection, Consumer<String> events) {
 

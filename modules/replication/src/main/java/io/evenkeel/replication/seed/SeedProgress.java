@@ -1,6 +1,7 @@
 package io.evenkeel.replication.seed;
 
 import io.evenkeel.core.text.Counts;
+
 /**
  * How far the seed of one index has come.
  *

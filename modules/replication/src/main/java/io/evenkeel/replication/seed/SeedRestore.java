@@ -1,26 +1,26 @@
 package io.evenkeel.replication.seed;
 
-import io.evenkeel.replication.rules.IndexMetadata;
-import java.util.stream.IntStream;
-import io.evenkeel.elasticsearch.index.ShardStats;
-import java.util.ArrayList;
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterResponse;
-import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.replication.rules.Definition;
-import io.evenkeel.elasticsearch.definition.IndexSettings;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import io.evenkeel.replication.rules.Position;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterResponse;
+import io.evenkeel.elasticsearch.definition.IndexSettings;
+import io.evenkeel.elasticsearch.index.ShardStats;
+import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
+import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.PrimaryShard;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.rules.Definition;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.Seed;
 import io.evenkeel.replication.rules.SeedRules;
-import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
 import io.evenkeel.replication.rules.SeedRules.Occupant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The steps of a seed in the target. They need no source, so a restore that has begun ends as a usable copy even if the
@@ -63,7 +63,8 @@ record SeedRestore(Clusters clusters, String name) {
     /** Starts the restore. The index gets the settings that a copy by documents would have, and no aliases. */
     ClusterResponse start(Seed seed, Definition original) throws ClusterException {
         var ofSource = clusters.source().ownSettings().find(List.of(name));
-        var wanted = original.forCopy(ofSource, clusters.target().ownSettings().find(List.of(name)), null);
+        var wanted = clusters
+                .withoutAdoption(original.forCopy(ofSource, clusters.target().ownSettings().find(List.of(name)), null));
         var options = JsonNodeFactory.instance.objectNode().put("include_aliases", false);
         var leftBehind = new ArrayList<>(IndexSettings.listLeftBehind(original.settings().keySet()));
         ofSource.keySet().stream().filter(own -> !IndexSettings.isAnalysis(own)).forEach(leftBehind::add);

@@ -1,28 +1,29 @@
 package io.evenkeel.replication.seed;
 
-import io.evenkeel.replication.rules.Catalog;
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.elasticsearch.ClusterCall;
 import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.elasticsearch.client.ClusterResponse;
-import io.evenkeel.replication.cluster.Clusters;
-import java.util.Collections;
-import java.util.function.Consumer;
 import io.evenkeel.elasticsearch.Deadline;
-import java.time.Duration;
-import io.evenkeel.replication.rules.FollowedIndex;
-import io.evenkeel.replication.rules.IndexMetadata;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import io.evenkeel.replication.cluster.Parallel;
-import io.evenkeel.replication.cluster.PrimaryShard;
-import io.evenkeel.replication.rules.Seed;
-import io.evenkeel.replication.rules.SeedRules;
+import io.evenkeel.elasticsearch.client.ClusterResponse;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
-import java.util.UUID;
-import static java.util.Objects.requireNonNull;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.Parallel;
+import io.evenkeel.replication.cluster.PrimaryShard;
+import io.evenkeel.replication.rules.Catalog;
+import io.evenkeel.replication.rules.FollowedIndex;
+import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.Seed;
+import io.evenkeel.replication.rules.SeedRules;
 import io.evenkeel.replication.rules.SeedRules.Occupant;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the steps of the {@link Seed} of one index, which {@link SeedRules} chooses. Each step ends with a conditional

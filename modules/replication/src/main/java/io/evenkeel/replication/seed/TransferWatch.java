@@ -1,19 +1,21 @@
 package io.evenkeel.replication.seed;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import io.evenkeel.elasticsearch.snapshot.ByteRate;
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.core.text.Counts;
-import java.time.Duration;
-import java.util.List;
+import static java.util.Objects.requireNonNull;
+
 import com.fasterxml.jackson.databind.node.MissingNode;
-import org.jspecify.annotations.Nullable;
-import io.evenkeel.replication.rules.Seed;
+import io.evenkeel.core.text.Counts;
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.snapshot.ByteRate;
 import io.evenkeel.elasticsearch.snapshot.SnapshotRepository;
 import io.evenkeel.elasticsearch.snapshot.Transfer;
-import static java.util.Objects.requireNonNull;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.rules.Seed;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Remembers the progress of a seed, and notices when a transfer runs as fast as a limit of the engine allows. One
  * thread records, and any thread may read.

@@ -1,13 +1,14 @@
 package io.evenkeel.replication.service;
 
 import io.evenkeel.elasticsearch.ClusterException;
-import java.util.concurrent.CountDownLatch;
+import io.evenkeel.replication.seed.SeedCleanup;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import io.evenkeel.replication.seed.SeedCleanup;
-import java.util.concurrent.TimeUnit;
+
 /**
  * Ends the seeds that were running in a cluster when it received the traffic, and deletes their snapshots once the
  * other cluster responds. It works in the background, because that cluster may hang. Thread-safe.

@@ -1,6 +1,7 @@
 package io.evenkeel.replication.service;
 
 import io.evenkeel.elasticsearch.definition.ReservedNames;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.replication.rules.Catalog;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,7 +61,7 @@ final class Aliases {
     boolean leadTo(String name) {
         var original = source.indices().get(name);
         var own = target.indices().get(name);
-        return (own != null && !own.aliases().isEmpty()) || (original != null
+        return BackingIndex.isName(name) || (own != null && !own.aliases().isEmpty()) || (original != null
                 && original.aliases().stream().anyMatch(alias -> resolveInTarget(alias).isEmpty()));
     }
 

@@ -10,6 +10,7 @@ import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.rules.IndexMetadata;
+import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
 import java.util.List;
@@ -27,7 +28,11 @@ record CatchUp(Clusters clusters, Selection selection) {
     Optional<String> findMissing() throws ClusterException {
         var rules = new CatalogReader(clusters, selection, Set.of()).read();
         for (String name : rules.names()) {
-            var missing = switch (rules.next(name, _ -> true)) {
+            var step = rules.next(name, _ -> true);
+            if (isLagOfLogs(step, name, rules)) {
+                continue;
+            }
+            var missing = switch (step) {
                 case Step.Follow(var source, var copy) -> findMissing(source, copy);
                 case Step.Refuse(var failure) -> Optional.of(failure.message());
                 case Step.Stop(var failure) -> Optional.of(failure.message());
@@ -44,11 +49,28 @@ record CatchUp(Clusters clusters, Selection selection) {
                     Optional.of("its deletion is not copied yet");
             };
             if (missing.isPresent()) {
-                return Optional.of(name + ": " + missing.get());
+                return Optional.of(rules.label(name) + ": " + missing.get());
             }
         }
         var outdated = new DefinitionCopy(clusters, selection, rules.findFollowed(), true).copy(true).outdated();
         return outdated.isEmpty() ? Optional.empty() : Optional.of(outdated.getFirst() + " is not copied yet");
+    }
+
+    /** Shippers keep writing during a switch, so logs never catch up. The gate {@code catch-up} limits their lag. */
+    private boolean isLagOfLogs(Step step, String name, IndexRules rules) {
+        var index = rules.source().indices().getOrDefault(name, rules.target().indices().get(name));
+        return index != null && selection.appends(index) && switch (step) {
+            case Step.Follow _,
+                    Step.Create _,
+                    Step.AwaitSuccessor _,
+                    Step.Retire _,
+                    Step.FinishRetiring _ -> true;
+            case Step.Refuse _,
+                    Step.Stop _,
+                    Step.Wait _,
+                    Step.Close _,
+                    Step.Open _ -> false;
+        };
     }
 
     private Optional<String> findMissing(IndexMetadata source, IndexMetadata copy) throws ClusterException {

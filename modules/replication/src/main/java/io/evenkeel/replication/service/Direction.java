@@ -1,6 +1,5 @@
 package io.evenkeel.replication.service;
 
-import io.evenkeel.replication.seed.SeedCleanup;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.alert.ProblemReported;
@@ -27,6 +26,7 @@ import io.evenkeel.replication.rules.FailureCode.Effect;
 import io.evenkeel.replication.rules.PendingAlias;
 import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.seed.SeedCleanup;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -66,6 +66,7 @@ final class Direction implements AutoCloseable {
     private final Clusters clusters;
     private final Reversal reversal;
     private final AbandonedSeeds abandoned;
+    private final LifecycleHandover lifecycles;
     /** The results of comparisons that the inventory has not received yet, by the UUID of the copy. */
     private final Map<String, Flaw> compared = new ConcurrentHashMap<>();
     private TargetCheck target;
@@ -98,6 +99,7 @@ final class Direction implements AutoCloseable {
         clusters = service.from(active, clock);
         abandoned = new AbandonedSeeds(
                 new SeedCleanup(service.from(service.service().other(active), clock), service.selection(), this::log));
+        lifecycles = new LifecycleHandover(service, active, permit::isTrafficOnSource, clock);
         target = new TargetCheck(clusters, service.selection());
         reversal = new Reversal(permit::rewind,
                 move != null && move.isVerified() ? ReplicatedData.leftBy(move, service.service()) : null, quiet, clock,
@@ -115,7 +117,7 @@ final class Direction implements AutoCloseable {
         if (running == null) {
             return Optional.empty();
         }
-        return Optional.of(new CopyComparison.Running(active, running.status(), compared::put));
+        return Optional.of(new CopyComparison.Running(active, running.statusOfCopies(), compared::put));
     }
 
     /**
@@ -129,6 +131,11 @@ final class Direction implements AutoCloseable {
         }
         return running.capacity()
                 .map(capacity -> new ReplicationProblems(service.id()).retiredCopies(capacity.warning()));
+    }
+
+    /** See {@link LifecycleHandover#findProblem}. Any thread may call this. */
+    Optional<ProblemReported> findLifecycleProblem() {
+        return lifecycles.findProblem();
     }
 
     /** Returns the alert about copies that have caveats, or its resolution. Any thread may call this. */
@@ -315,8 +322,10 @@ final class Direction implements AutoCloseable {
         var checked = checkData(earlier);
         var status = running.status();
         var closed = requireNonNull(inventory).closedAndComplete();
-        boolean hasCaughtUp = hasCaughtUp(earlier)
-                || status.indices().stream().allMatch(index -> closed.contains(index.index()) || index.hasCaughtUp());
+        boolean hasCaughtUp = hasCaughtUp(earlier) || running.statusOfCopies()
+                .indices()
+                .stream()
+                .allMatch(index -> closed.contains(index.index()) || index.hasCaughtUp());
         var problems = new ArrayList<Problem>();
         if (checkFailure != null) {
             problems.add(new Problem(State.COPYING, null, "failed to check the copies: " + checkFailure));
@@ -411,6 +420,7 @@ final class Direction implements AutoCloseable {
     @Override
     public void close() {
         abandoned.close();
+        lifecycles.close();
         stopReplicator();
     }
 

@@ -1,22 +1,22 @@
 package io.evenkeel.replication.service;
 
-import java.util.Optional;
-import io.evenkeel.replication.cluster.RepositoryCheck;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.replication.cluster.CatalogReader;
 import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.RepositoryCheck;
 import io.evenkeel.replication.definition.CopyCreator;
 import io.evenkeel.replication.definition.RefusalCheck;
+import io.evenkeel.replication.lifecycle.LifecycleCheck;
 import io.evenkeel.replication.rules.Caveat;
 import io.evenkeel.replication.rules.Failure;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexRules;
-import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,9 +46,11 @@ public record RefusalForecast(SortedMap<String, String> refused, List<String> ca
                 if (Failure.of(failed).effect() != FailureCode.Effect.REFUSE) {
                     throw failed;
                 }
-                refused.put(Selection.label(name), Failure.of(failed).message());
+                refused.put(rules.label(name), Failure.of(failed).message());
             }
         }
+        rules.findStreamCaveats().forEach((stream, caveat) -> caveats.add(caveat.describe(stream)));
+        caveats.addAll(LifecycleCheck.predict(clusters, rules, service.retention()));
         for (var source : List.of(service.service().primary(), service.service().standby())) {
             findObstacle(from(service, source)).ifPresent(caveats::add);
         }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A service whose entries have {@code syncedBy: replication}, together with the clients of its two clusters. The rest
@@ -44,7 +45,12 @@ public record ReplicatedService(DecisionPolicy.Service service, Map<ClusterId, R
     }
 
     public Selection selection() {
-        return new Selection(service.replicated().stream().map(DirectIndex::name).toList(), Set.of());
+        var appended = service.replicated()
+                .stream()
+                .filter(DirectIndex::onlyAppends)
+                .map(entry -> entry.pattern().inclusion());
+        return new Selection(service.replicated().stream().map(DirectIndex::name).toList(), Set.of(),
+                appended.collect(Collectors.toSet()));
     }
 
     public ReplicatedCluster cluster(ClusterId id) {

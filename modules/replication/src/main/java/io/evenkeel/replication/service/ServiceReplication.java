@@ -135,6 +135,12 @@ public final class ServiceReplication implements AutoCloseable {
         return current == null ? Optional.empty() : current.findCaveatProblem();
     }
 
+    /** Returns the alert about lifecycle policies that have not followed the traffic, or its resolution. */
+    public Optional<ProblemReported> findLifecycleProblem() {
+        var current = direction;
+        return current == null ? Optional.empty() : current.findLifecycleProblem();
+    }
+
     /** Returns empty unless this process is replicating the indices of the service. */
     public Optional<CopyComparison.Running> findRunning() {
         var current = direction;

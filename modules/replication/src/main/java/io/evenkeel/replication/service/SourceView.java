@@ -9,7 +9,6 @@ import io.evenkeel.replication.Replicator;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.IndexRules;
-import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.rules.Step;
 import java.time.Duration;
 import java.time.Instant;
@@ -107,7 +106,7 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
                 var documents = needsCount.test(index, countWrites(shards)) ? tryToCount(source, name) : null;
                 indices.put(name,
                         new Index(findEntry(rules, name), index, shards, paused,
-                                refused.contains(Selection.label(name)) ? readContent(source, index, shards) : null,
+                                refused.contains(name) ? readContent(source, index, shards) : null,
                                 poll.failedBySource().getOrDefault(name, Set.of()), documents));
             }
         }

@@ -78,7 +78,7 @@ final class TargetCheck {
         }
 
         boolean hasAlias() {
-            return index != null && !index.aliases().isEmpty();
+            return index != null && (index.isBacking() || !index.aliases().isEmpty());
         }
 
         long documents() {

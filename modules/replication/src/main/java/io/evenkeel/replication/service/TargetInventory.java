@@ -1,8 +1,5 @@
 package io.evenkeel.replication.service;
 
-import io.evenkeel.replication.IndexStatus;
-import java.util.Objects;
-import io.evenkeel.replication.seed.SeedProgress;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -13,12 +10,15 @@ import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicatedData.Shortfall;
 import io.evenkeel.core.facts.ReplicationReading.Problem;
 import io.evenkeel.core.facts.ReplicationReading.State;
+import io.evenkeel.elasticsearch.index.BackingIndex;
+import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.PendingAlias;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.ReplicationReport;
 import io.evenkeel.replication.rules.Selection;
+import io.evenkeel.replication.seed.SeedProgress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,8 +28,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -162,7 +164,8 @@ final class TargetInventory {
             var index = each.getValue();
             var copy = findCopy(index, copies.get(name));
             boolean hasAlias = aliases.leadTo(name);
-            var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(name, findKnown(index, copy)));
+            String label = source.rules().label(name);
+            var tracked = indices.computeIfAbsent(name, _ -> new TrackedIndex(label, findKnown(index, copy)));
             tracked.update(index, source.at(), copy, now, isKnown);
             lags.addAll(tracked.lags(index.entry(), hasAlias));
             var own = new ArrayList<Flaw>();
@@ -171,7 +174,7 @@ final class TargetInventory {
             if (replacing.containsKey(name)) {
                 own.add(replacing.get(name));
             }
-            own.forEach(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+            own.forEach(flaw -> flaws.add(flaw.about(label, hasAlias)));
             listed.add(tracked.summarize(index.entry(), copy, own.isEmpty() ? null : own.getFirst().cause()));
             if (tracked.hasSourceLostWrites()) {
                 noteSourceLoss(name);
@@ -183,8 +186,21 @@ final class TargetInventory {
         names.observe(source, copies, this::maxLag);
         return new ReplicatedData(now, ReportLimits.merge(lags.stream()),
                 ReportLimits.findWorst(flaws.stream(), this::findEntry), progressAt)
-                .withIndices(CopiedIndices.of(listed).withVersioned(findVersioned(copies)))
+                .withIndices(CopiedIndices.of(listed)
+                        .withVersioned(findVersioned(copies))
+                        .withAppendOnly(findAppendOnly(source)))
                 .withShortfalls(findShortfalls(copies, flaws, now));
+    }
+
+    /** Returns the entries that have indices, all of which are data streams or have {@code mode: append}. */
+    private static List<String> findAppendOnly(SourceView source) {
+        var byEntry = new TreeMap<String, Boolean>();
+        for (var index : source.indices().values()) {
+            var metadata = index.metadata();
+            byEntry.merge(index.entry(), metadata != null && source.rules().selection().appends(metadata),
+                    Boolean::logicalAnd);
+        }
+        return byEntry.entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey).toList();
     }
 
     private static List<String> findVersioned(Map<String, TargetCheck.Copy> copies) {
@@ -200,7 +216,7 @@ final class TargetInventory {
     private List<Shortfall> findShortfalls(Map<String, TargetCheck.Copy> copies, List<Flaw> flaws, Instant now) {
         var explained = flaws.stream().filter(Flaw::lacksTooMuch).map(Flaw::index).collect(Collectors.toSet());
         var expected = names.counts();
-        expected.keySet().removeIf(name -> explained.contains(Selection.label(name)));
+        expected.keySet().removeIf(explained::contains);
         return ReportLimits.findWorstShortfalls(
                 nameCheck.check(expected, copies, closedInBoth, lastPoll == null ? null : lastPoll.at(), now),
                 this::findEntry);
@@ -235,7 +251,7 @@ final class TargetInventory {
     }
 
     private void noteSourceLoss(String name) {
-        problems.add(new Problem(State.SOURCE_LOST, name, Position.SOURCE_LOSS.message()));
+        problems.add(new Problem(State.SOURCE_LOST, BackingIndex.streamOrIndex(name), Position.SOURCE_LOSS.message()));
     }
 
     /**
@@ -316,12 +332,13 @@ final class TargetInventory {
             String name = each.getKey();
             var copy = each.getValue();
             boolean hasAlias = copy.index() == null || copy.hasAlias();
+            String label = BackingIndex.streamOrIndex(name);
             if (copy.isClosed() && !closedInBoth.contains(name)) {
-                flaws.add(new Flaw(Cause.CLOSED, name).withAlias(hasAlias));
+                flaws.add(new Flaw(Cause.CLOSED, name).about(label, hasAlias));
             } else {
-                copy.flaw().ifPresent(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+                copy.flaw().ifPresent(flaw -> flaws.add(flaw.about(label, hasAlias)));
             }
-            findDiffering(copy).ifPresent(flaw -> flaws.add(flaw.withAlias(hasAlias)));
+            findDiffering(copy).ifPresent(flaw -> flaws.add(flaw.about(label, hasAlias)));
         }
         var worst = ReportLimits.findWorst(flaws.stream(), this::findEntry);
         // The earlier list does not show a flaw that has appeared since.

@@ -8,7 +8,6 @@ import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexMetadata;
 import io.evenkeel.replication.rules.Position;
-import io.evenkeel.replication.rules.Selection;
 import io.evenkeel.replication.service.SourceView.Content;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +42,7 @@ final class TrackedIndex {
     private @Nullable Instant stoppedAt;
     private boolean hasSourceLostWrites;
 
+    /** @param name for a backing index, that of its data stream */
     TrackedIndex(String name, List<Lag> known) {
         this.name = name;
         this.known = known;
@@ -50,8 +50,7 @@ final class TrackedIndex {
 
     List<Lag> lags(String entry, boolean hasAlias) {
         var all = shards.isEmpty() ? known.stream() : shards.values().stream().flatMap(shard -> shard.lags().stream());
-        return all.map(lag -> lag.of(entry, Selection.label(name), hasAlias).with(uncopiedWrites, lag.activity()))
-                .toList();
+        return all.map(lag -> lag.of(entry, name, hasAlias).with(uncopiedWrites, lag.activity())).toList();
     }
 
     /** Returns the entry of this index in the list that the dashboard shows. */
@@ -63,8 +62,7 @@ final class TrackedIndex {
                     .min(Comparator.naturalOrder())
                     .orElse(null);
         }
-        return new CopiedIndices.Index(Selection.label(name), copy == null ? 0 : copy.documents(), uncopiedWrites,
-                completeAsOf, flaw);
+        return new CopiedIndices.Index(name, copy == null ? 0 : copy.documents(), uncopiedWrites, completeAsOf, flaw);
     }
 
     /** Returns whether the source has lost writes while the index was stopped, so that replication could not notice. */
@@ -167,7 +165,7 @@ final class TrackedIndex {
             return Optional.empty();
         }
         if (hasUncopiedDocuments) {
-            return Optional.of(new Flaw(Cause.NOT_COPIED, Selection.label(name)));
+            return Optional.of(new Flaw(Cause.NOT_COPIED, name));
         }
         if (!hasCaughtUp()) {
             return Optional

@@ -2,6 +2,7 @@ package io.evenkeel.replication.shard;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
+import io.evenkeel.elasticsearch.bulk.Upserts;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
@@ -16,6 +17,7 @@ import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.SeqNoRange;
 import io.evenkeel.replication.rules.ShardListing;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,19 @@ record RemoteTargetShard(PrimaryShard shard, IndexDefinition definition, ReadFor
     @Override
     public long digest(byte[] document) {
         return format.digester().digest(document).digest();
+    }
+
+    @Override
+    public Hit asCreated(Hit document) {
+        byte[] source = document.source();
+        if (source == null || !shard.index().isBacking()) {
+            return document;
+        }
+        byte[] stored = Upserts.asStored(source);
+        return Arrays.equals(stored, source)
+                ? document
+                : new Hit(document.id(), document.routing(), document.seqNo(), document.primaryTerm(),
+                        document.version(), stored);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -164,9 +165,24 @@ final class ShardWriter {
      */
     synchronized void write(TargetShard target, List<Hit> documents, List<DocumentId> deletes, Advance advance)
             throws ClusterException, InterruptedException {
+        var created = documents.stream().map(target::asCreated).toList();
+        int exact = Arrays.mismatch(documents.toArray(), created.toArray());
+        if (exact < 0) {
+            write(target, documents, deletes, advance, expectsRepeats);
+            return;
+        }
+        write(target, created, deletes, Advance.NONE, expectsRepeats);
+        // The later documents are written again too, so that the target keeps the order of the source.
+        var rejected = position().rejected();
+        write(target, documents.stream().skip(exact).filter(hit -> !rejected.containsKey(hit.id())).toList(), List.of(),
+                advance, true);
+    }
+
+    private void write(TargetShard target, List<Hit> documents, List<DocumentId> deletes, Advance advance,
+            boolean mayAllExist) throws ClusterException, InterruptedException {
         requireNotStopped();
         var batch = new Batch(position(), documents, deletes);
-        var existing = target.get(batch.toLookUp(expectsRepeats));
+        var existing = target.get(batch.toLookUp(mayAllExist));
         var writes = batch.writes(existing);
         var sent = writes.isEmpty() ? new Sent(position(), List.of()) : send(target, writes, existing);
         var deferred = sent.findDeferred();

@@ -66,6 +66,11 @@ interface TargetShard {
 
     long digest(byte[] document);
 
+    /** Returns a document as a write that creates it would store it. If that differs, another write must follow. */
+    default Hit asCreated(Hit document) {
+        return document;
+    }
+
     /** Reads the current state of those of these documents that exist, without their content. */
     Map<String, Hit> get(List<DocumentId> ids) throws ClusterException;
 

@@ -1,15 +1,17 @@
 package io.evenkeel.replication.cluster;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import io.evenkeel.elasticsearch.ClusterException;
-import java.util.concurrent.CompletableFuture;
-import java.time.Duration;
-import java.util.concurrent.FutureTask;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
 final class SharedReadsTest {
 
     private final SharedReads<Integer> reads = new SharedReads<>();

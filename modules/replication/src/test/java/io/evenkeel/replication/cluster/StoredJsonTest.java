@@ -57,7 +57,7 @@ final class StoredJsonTest {
                      "pendingAliases": [{"alias": "live", "indices": {"shop": {"uuid": "s", "definition": "{}", "seqNos": [8] MORE}} MORE}] MORE},
                      "data": {"checkedAt": "2027-01-01T00:00:00Z", "progressAt": null,
                      "sync": {"percent": 42, "documentsPerSecond": 900, "remainingSeconds": 60 MORE},
-                     "indices": {"total": 1, "versioned": ["shop"], "worst": [{"name": "shop", "documents": 9, "uncopied": 3,
+                     "indices": {"total": 1, "versioned": ["shop"], "appendOnly": ["logs"], "worst": [{"name": "shop", "documents": 9, "uncopied": 3,
                      "completeAsOf": "2027-01-01T00:00:00Z", "flaw": "DIFFERS" MORE}] MORE},
                      "lags": [{"entry": "shop*", "name": "shop", "hasAlias": true, "writesAsOf": "2027-01-01T00:00:00Z",
                      "deletesAsOf": "2027-01-01T00:00:00Z", "uncopied": 3, "activity": {"lastWriteAt": null, "failedReads": null,
@@ -71,6 +71,9 @@ final class StoredJsonTest {
                         "noted": [{"history": "a", "term": 1, "checkpoint": 7 MORE}] MORE}},
                      "leftovers": [{"cluster": "c", "repository": "r", "attempt": "00000000-0000-0000-0000-000000000002",
                         "index": "shop" MORE}] MORE}""",
+            "lifecycles", """
+                    {"indices": {"logs-1": {"kind": "ISM", "policy": "daily",
+                        "settings": {"index.plugins.index_state_management.rollover_alias": "logs"} MORE}} MORE}""",
             "partial", """
                     {"foundAt": "2027-01-01T00:00:00Z" MORE}""", "owners", """
                     {"patterns": {"search": ["shop*"]} MORE}""", "unreplicated",

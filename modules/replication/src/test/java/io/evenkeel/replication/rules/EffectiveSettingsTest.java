@@ -2,6 +2,7 @@ package io.evenkeel.replication.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.elasticsearch.index.IndexVersion;
 import io.evenkeel.events.json.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

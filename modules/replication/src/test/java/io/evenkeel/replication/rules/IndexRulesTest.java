@@ -114,10 +114,8 @@ final class IndexRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"lifecycle.name, logs, lifecycle", "plugins.index_state_management.policy_id, logs, lifecycle",
-            "disable_sequence_numbers, true, sequence numbers", "mode, logsdb, rebuilds",
-            "mapping.source.mode, SYNTHETIC, rebuilds", "derived_source.enabled, true, rebuilds",
-            "final_pipeline, p, final pipeline"})
+    @CsvSource({"disable_sequence_numbers, true, sequence numbers", "mode, time_series, routes documents",
+            "logsdb.route_on_sort_fields, true, routes documents", "final_pipeline, p, final pipeline"})
     void aSettingThatPreventsAnExactCopyIsRefused(String setting, String value, String reason) {
         var described = JsonNodeFactory.instance.objectNode();
         described.putObject("settings").putObject("index").put("final_pipeline", "_none");

@@ -3,6 +3,7 @@ package io.evenkeel.replication.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.evenkeel.elasticsearch.index.IndexVersion;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

@@ -1,30 +1,31 @@
 package io.evenkeel.replication.seed;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AutoClose;
-import io.evenkeel.testkit.process.ChildProcess;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.ReplicationStatus;
+import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.ChildProcess;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
-import io.evenkeel.replication.testing.FaultyProxy;
-import java.io.IOException;
-import io.evenkeel.testkit.elasticsearch.Indices;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.evenkeel.replication.ReplicationStatus;
-import io.evenkeel.replication.testing.Shop;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
 
 /** A process that crashes or stalls at any request of a seed does no harm. */
 @Tag("long")

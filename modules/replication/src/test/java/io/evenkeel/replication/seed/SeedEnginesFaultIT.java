@@ -1,21 +1,23 @@
 package io.evenkeel.replication.seed;
 
-import java.util.function.BiConsumer;
-import io.evenkeel.testkit.elasticsearch.Engine;
-import io.evenkeel.replication.rules.FailureCode;
-import java.io.IOException;
-import java.util.Map;
-import java.nio.file.Path;
-import io.evenkeel.replication.Plan;
-import io.evenkeel.replication.testing.Shop;
-import io.evenkeel.replication.testing.ShopReplication;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import io.evenkeel.elasticsearch.testing.TwoClusters;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.elasticsearch.testing.TwoClusters;
+import io.evenkeel.replication.Plan;
+import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.replication.testing.ShopReplication;
+import io.evenkeel.testkit.elasticsearch.Engine;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** A snapshot copies what documents cannot, and documents copy what a snapshot cannot. */
 @Tag("long")
 @Tag("seeding")

@@ -1,13 +1,14 @@
 package io.evenkeel.replication.seed;
 
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.evenkeel.replication.rules.FailureCode;
+import io.evenkeel.replication.rules.SeedRules.Action;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
-import io.evenkeel.replication.rules.SeedRules.Action;
 
 /** A copy starts from a snapshot, and then follows by documents without a gap. */
 @Tag("slow")

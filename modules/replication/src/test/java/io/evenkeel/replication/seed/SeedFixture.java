@@ -1,11 +1,13 @@
 package io.evenkeel.replication.seed;
 
-import org.junit.jupiter.api.BeforeEach;
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.testing.ShopFixture;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.testing.ShopFixture;
+import org.junit.jupiter.api.BeforeEach;
+
 /** An index of three shards that is not copied yet, and a snapshot repository for each direction. */
 abstract class SeedFixture extends ShopFixture {
 

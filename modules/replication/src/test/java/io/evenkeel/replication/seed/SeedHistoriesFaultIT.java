@@ -1,28 +1,29 @@
 package io.evenkeel.replication.seed;
 
-import java.util.UUID;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.concurrent.Executors;
-import io.evenkeel.replication.ReplicationStatus.Outcome;
-import io.evenkeel.replication.rules.FailureCode;
-import io.evenkeel.elasticsearch.definition.IndexSettings;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import java.util.stream.IntStream;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import com.fasterxml.jackson.databind.node.TextNode;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import io.evenkeel.elasticsearch.definition.IndexSettings;
+import io.evenkeel.replication.ReplicationStatus.Outcome;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.SeedRules.Action;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What applications and operators do to the two indices while a copy is seeded. */
 @Tag("long")

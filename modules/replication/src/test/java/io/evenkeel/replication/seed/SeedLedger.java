@@ -1,16 +1,18 @@
 package io.evenkeel.replication.seed;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import io.evenkeel.core.cluster.ClusterId;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.HashMap;
-import java.util.stream.IntStream;
-import io.evenkeel.events.json.Json;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
-import io.evenkeel.replication.testing.Shop;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.replication.testing.Shop;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
 /**
  * Writes nested and routed documents to the index {@code @}, and remembers them. It shares no code with replication.
  */

@@ -1,24 +1,25 @@
 package io.evenkeel.replication.seed;
 
-import org.junit.jupiter.api.AfterEach;
-import java.util.concurrent.CompletableFuture;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
-import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
-import io.evenkeel.testkit.process.FreePorts;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import java.util.List;
-import java.util.Map;
-import io.evenkeel.replication.testing.Shop;
-import io.evenkeel.replication.testing.ShopReplication;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import io.evenkeel.elasticsearch.testing.TwoClusters;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.elasticsearch.testing.TwoClusters;
 import io.evenkeel.replication.rules.SeedRules.Action;
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.replication.testing.ShopReplication;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
+import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.process.FreePorts;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** A snapshot can contain writes that the promotion of a replica rolls back. */
 @Tag("long")

@@ -1,26 +1,27 @@
 package io.evenkeel.replication.seed;
 
-import java.math.BigInteger;
-import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.replication.testing.FaultyProxy;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import java.util.stream.IntStream;
-import java.util.Optional;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import io.evenkeel.replication.Plan;
-import java.util.Random;
-import io.evenkeel.replication.ReplicationStatus;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.replication.Plan;
+import io.evenkeel.replication.ReplicationStatus;
 import io.evenkeel.replication.rules.SeedRules.Action;
+import io.evenkeel.replication.testing.FaultyProxy;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A repository that cannot serve ends in a copy by documents, and replication says why. */
 @Tag("long")

@@ -1,19 +1,20 @@
 package io.evenkeel.replication.seed;
 
-import io.evenkeel.elasticsearch.ClusterException;
-import io.evenkeel.replication.cluster.Clusters;
-import io.evenkeel.replication.rules.FollowedIndex;
-import java.time.InstantSource;
-import io.evenkeel.replication.cluster.ReplicatedCluster;
-import io.evenkeel.replication.rules.Seed;
-import io.evenkeel.replication.rules.SeedRules;
-import io.evenkeel.replication.testing.Shop;
-import io.evenkeel.replication.testing.ShopReplication;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
 import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.replication.cluster.Clusters;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.rules.FollowedIndex;
+import io.evenkeel.replication.rules.Seed;
+import io.evenkeel.replication.rules.SeedRules;
 import io.evenkeel.replication.rules.SeedRules.Action;
+import io.evenkeel.replication.testing.Shop;
+import io.evenkeel.replication.testing.ShopReplication;
+import java.time.InstantSource;
 
 /** A process that seeds the index {@code @} from the primary, one step for each call of the test. */
 final class SeedSteps implements AutoCloseable {

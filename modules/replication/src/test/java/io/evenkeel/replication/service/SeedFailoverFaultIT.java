@@ -1,39 +1,41 @@
 package io.evenkeel.replication.service;
 
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
+import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.RewindPermit;
+import io.evenkeel.core.decision.event.ServicePhase;
+import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
-import java.time.Duration;
-import io.evenkeel.replication.testing.FaultyProxy;
-import java.io.IOException;
-import java.time.Instant;
-import java.time.InstantSource;
-import java.util.stream.IntStream;
-import java.util.Map;
-import java.util.Optional;
-import io.evenkeel.replication.cluster.Pace;
-import java.util.function.Predicate;
-import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.core.facts.ReplicatedData;
 import io.evenkeel.core.facts.ReplicationReading;
-import io.evenkeel.core.decision.event.RewindPermit;
-import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.decision.event.ServicePhase;
-import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.replication.cluster.Pace;
+import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.rewind.WriteRecovery;
+import io.evenkeel.replication.testing.FaultyProxy;
 import io.evenkeel.replication.testing.Shop;
 import io.evenkeel.replication.testing.ShopFixture;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import io.evenkeel.core.decision.event.TrafficMove;
-import io.evenkeel.replication.rewind.WriteRecovery;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.PRIMARY;
-import static io.evenkeel.elasticsearch.testing.TwoClusters.STANDBY;
+
 /** The source dies while a service seeds its copy. The test plays DECISION. */
 @Tag("long")
 @Tag("seeding")

@@ -378,6 +378,7 @@ public final class Shop implements AutoCloseable {
     public void close() {
         started.forEach(ChildProcess::kill9);
         for (var cluster : TwoClusters.BOTH) {
+            Indices.send(url(cluster), "DELETE", expand("/_data_stream/@*"), "");
             get(cluster, "/@*,evenkeel-*/_settings/index.uuid?expand_wildcards=all").forEachEntry(
                     (index, _) -> Indices.send(url(cluster), "DELETE", "/" + URLEncoder.encode(index, UTF_8), ""));
             // Replication would copy these in later tests.

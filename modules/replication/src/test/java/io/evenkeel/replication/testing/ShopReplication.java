@@ -43,6 +43,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -63,6 +64,7 @@ public final class ShopReplication {
     private Map<String, Boolean> keepVersions = Map.of();
     private boolean allowsClose;
     private boolean seeds;
+    private boolean appends;
 
     /** How long one run in this JVM may take. */
     public Duration limit = Shop.LIMIT;
@@ -77,6 +79,11 @@ public final class ShopReplication {
     private ShopReplication(Shop shop, List<String> patterns) {
         this.shop = shop;
         this.patterns = patterns;
+    }
+
+    /** As {@code mode: append} does, from now on. */
+    public void append() {
+        appends = true;
     }
 
     /** As {@code --allow-close} does, from now on. */
@@ -328,7 +335,9 @@ public final class ShopReplication {
     }
 
     public Selection selection() {
-        return ReplicatorMain.settings(patterns, List.of()).selection();
+        var selection = ReplicatorMain.settings(patterns, List.of()).selection();
+        return new Selection(selection.expressions(), selection.queued(),
+                appends ? Set.copyOf(selection.patterns()) : Set.of());
     }
 
     public ClusterClient connectToSource() {

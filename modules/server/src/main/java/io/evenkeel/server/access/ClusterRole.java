@@ -11,9 +11,9 @@ import java.util.Locale;
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable.
 public enum ClusterRole {
     AGENT("the agent user", "clusters[].user", grant(Scope.CANARY, "read", "monitor"),
-            grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot", ReadAccounts.USERS,
+            grant(Scope.QUEUED, "read monitor view_index_metadata", "monitor_snapshot", "read_ilm", ReadAccounts.USERS,
                     ReadAccounts.ROLES, ReadAccounts.MAPPINGS),
-            grant(Scope.DIRECT, "read monitor view_index_metadata", ReadAccounts.USERS, ReadAccounts.ROLES,
+            grant(Scope.DIRECT, "read monitor view_index_metadata", "read_ilm", ReadAccounts.USERS, ReadAccounts.ROLES,
                     ReadAccounts.MAPPINGS),
             grant(Scope.REPLICATED, "read", "cluster:admin/synonyms/get"), grant(Scope.POSITIONS, "read"),
             grant(Scope.SNAPSHOTS, "read", Snapshots.REPOSITORIES),
@@ -35,7 +35,7 @@ public enum ClusterRole {
      */
     MANAGE("the manage user", "writer.clusters.ID.manage", grant(Scope.QUEUED, "manage read write", "manage"),
             grant(Scope.REPLICATED, "manage read write", "monitor", "manage_index_templates", "manage_pipeline",
-                    "cluster:admin/script/put", "cluster:admin/script/delete", "cluster:admin/synonyms/get",
+                    "read_ilm", "cluster:admin/script/put", "cluster:admin/script/delete", "cluster:admin/synonyms/get",
                     "cluster:admin/synonyms/put"),
             grant(Scope.POSITIONS, "manage read write"), grant(Scope.RETIRED, "manage read write"),
             grant(Scope.SNAPSHOTS, "manage", Snapshots.REPOSITORIES, Snapshots.GET, "cluster:admin/snapshot/create",

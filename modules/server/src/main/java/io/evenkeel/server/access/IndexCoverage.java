@@ -4,6 +4,7 @@ import io.evenkeel.admin.FleetView;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.IndexPattern;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.server.access.IndexListing.Searchable;
 import io.evenkeel.server.access.IndexListing.UnreadableException;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -84,6 +85,12 @@ public record IndexCoverage(EvenkeelConfig config, Cluster cluster, List<Searcha
                 || config.copiesIn(cluster.id()).stream().anyMatch(copy -> names.contains(copy.index().name()));
     }
 
+    /** Replication refuses the data streams of Elasticsearch, whose backing indices have a date in their names. */
+    private static boolean isRefused(Searchable index) {
+        return index.isDataStream()
+                && index.indices().stream().anyMatch(name -> !BackingIndex.streamOrIndex(name).equals(index.name()));
+    }
+
     private boolean isExcluded(Searchable index) {
         return config.directIn(cluster.id()).stream().anyMatch(entry -> entry.pattern().excludes(index.name()));
     }
@@ -93,7 +100,7 @@ public record IndexCoverage(EvenkeelConfig config, Cluster cluster, List<Searcha
         var unlisted = Set.copyOf(unlisted());
         var taken = Stream
                 .of(all.stream()
-                        .filter(each -> each.isDataStream() || !unlisted.contains(each))
+                        .filter(each -> isRefused(each) || !unlisted.contains(each))
                         .flatMap(each -> Stream.concat(Stream.of(each.name()), each.aliases().stream())),
                         config.directIn(cluster.id()).stream().map(entry -> entry.pattern().inclusion()),
                         config.copiesIn(cluster.id()).stream().map(copy -> copy.index().name()))
@@ -108,7 +115,7 @@ public record IndexCoverage(EvenkeelConfig config, Cluster cluster, List<Searcha
                     pattern -> taken.stream().noneMatch(name -> IndexPattern.matches(pattern, name)));
             String name = UNLISTABLE.matcher(usesPattern ? series : each.name()).replaceAll("*");
             entries.add("- {name: '" + name + "', syncedBy: "
-                    + (each.isDataStream() ? "external, timeField: '@timestamp'}" : "replication}"));
+                    + (isRefused(each) ? "external, timeField: '@timestamp'}" : "replication}"));
         }
         return List.copyOf(entries);
     }

@@ -15,13 +15,15 @@ final class OpenSearchActions {
             "indices:admin/template/* indices:admin/index_template/* cluster:admin/component_template/*";
     private static final String SNAPSHOTS =
             "cluster:admin/snapshot/get cluster:admin/snapshot/status* cluster:admin/repository/get";
+    private static final String POLICIES =
+            "cluster:admin/opendistro/ism/managedindex/explain cluster:admin/opendistro/ism/policy/get";
     private static final String PIPELINES = "cluster:admin/ingest/pipeline/* cluster:admin/search/pipeline/*";
 
     /** Actions by cluster privilege. For {@code manage}, only the actions that Evenkeel uses are included. */
     private static final Map<String, String> ON_CLUSTER = Map.of("monitor", MONITOR, "monitor_snapshot", SNAPSHOTS,
-            "manage_index_templates", TEMPLATES, "manage_pipeline", PIPELINES, "manage",
+            "manage_index_templates", TEMPLATES, "manage_pipeline", PIPELINES, "read_ilm", POLICIES, "manage",
             String.join(" ", MONITOR, TEMPLATES, PIPELINES,
-                    "cluster:admin/settings/update cluster:admin/snapshot/restore", SNAPSHOTS,
+                    "cluster:admin/settings/update cluster:admin/snapshot/restore", SNAPSHOTS, POLICIES,
                     "cluster:admin/script/get"));
 
     /** Actions by index privilege. */
@@ -36,7 +38,8 @@ final class OpenSearchActions {
     /** Actions that OpenSearch authorizes at cluster level first and then per index, by index privilege. */
     private static final Map<String, String> ALSO_ON_CLUSTER =
             Map.of("read", "indices:data/read/mget indices:data/read/msearch indices:data/read/scroll*", "write",
-                    "indices:data/write/bulk");
+                    "indices:data/write/bulk", "manage",
+                    "cluster:admin/opendistro/ism/managedindex/add cluster:admin/opendistro/ism/managedindex/remove");
 
     private OpenSearchActions() {}
 

@@ -147,7 +147,13 @@ final class IndicesReader {
         var index = new DirectIndex(
                 directName(entry, earlier, true), null, entry.duration("maxLag", DecisionPolicy.MAX_LAG,
                         ReplicationReading.INTERVAL.multipliedBy(3), Duration.ofDays(1)),
-                entry.flag("aliasesOnly", false));
+                entry.flag("aliasesOnly", false), appends(entry) ? Boolean.TRUE : null);
+        earlier.stream()
+                .filter(each -> each.isReplicated() && each.onlyAppends() != index.onlyAppends()
+                        && each.covers(index.pattern().inclusion()))
+                .findFirst()
+                .ifPresent(each -> entry.reportError("name", "must come before the entry " + each.name()
+                        + ", whose mode would otherwise apply to it; was '" + index.name() + "'"));
         earlier.stream()
                 .filter(each -> each.aliasesOnly() && !index.aliasesOnly() && each.covers(index.pattern().inclusion()))
                 .findFirst()
@@ -207,11 +213,13 @@ final class IndicesReader {
         int partitions = entry.integer("partitions", Topics.SPREAD, 1, 1_000);
         var retention = entry.duration("retention", Duration.ofDays(7), Duration.ofHours(1), MAX_RETENTION);
         int epoch = entry.integer("epoch", 1, 0, MAX_EPOCH);
-        var mode = entry.choice("mode", "upsert", "upsert", "append").equals("append")
-                ? QueuedIndex.Mode.APPEND
-                : QueuedIndex.Mode.UPSERT;
+        var mode = appends(entry) ? QueuedIndex.Mode.APPEND : QueuedIndex.Mode.UPSERT;
         return new QueuedIndex(service, name, topics.writes(service, name, partitions, retention), epoch, primary,
                 standby, maxLag(entry), mode);
+    }
+
+    private static boolean appends(Section entry) {
+        return entry.choice("mode", "upsert", "upsert", "append").equals("append");
     }
 
     private static Duration maxLag(Section entry) {

@@ -90,14 +90,14 @@ final class Replications implements AutoCloseable {
     }
 
     /**
-     * Returns the firing and resolved alerts about differences between the clusters, failed comparisons, and retired
-     * copies of indices.
+     * Returns the firing and resolved alerts about differences between the clusters, failed comparisons, retired copies
+     * of indices, and lifecycle policies.
      */
     List<ProblemReported> problems() {
         return members.stream()
                 .flatMap(each -> Stream.of(each.comparison.findDifferences(),
                         Optional.ofNullable(each.comparisonFailure), each.replication.findCapacityProblem(),
-                        each.replication.findCaveatProblem()))
+                        each.replication.findCaveatProblem(), each.replication.findLifecycleProblem()))
                 .flatMap(Optional::stream)
                 .toList();
     }

@@ -203,6 +203,15 @@ final class WritesConfigTest {
     }
 
     @Test
+    void aReplicatedEntryCanHaveLogs() {
+        assertThat(file("{name: p, syncedBy: replication, mode: append}", "{}").services().getFirst().direct())
+                .extracting(DirectIndex::onlyAppends)
+                .containsExactly(false, true);
+        assertThatThrownBy(() -> parse("{name: p, syncedBy: external, timeField: at, mode: append}"))
+                .hasMessageContaining("mode");
+    }
+
+    @Test
     void onlyAReplicatedEntryCanBeUsedThroughAliasesOnly() {
         assertThat(file("{name: p, syncedBy: replication, aliasesOnly: true}", "{}").services().getFirst().direct())
                 .extracting(DirectIndex::aliasesOnly)

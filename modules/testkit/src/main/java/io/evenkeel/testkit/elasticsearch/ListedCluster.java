@@ -43,8 +43,8 @@ public final class ListedCluster implements AutoCloseable {
         return this;
     }
 
-    public ListedCluster addDataStream(String name, int documents) {
-        String index = ".ds-" + name + "-000001";
+    public ListedCluster addDataStream(String name, String generation, int documents) {
+        String index = ".ds-" + name + "-" + generation;
         streams.add("\"%s\": {\"indices\": [{\"index_name\": \"%s\"}]}".formatted(name, index));
         return add(index, documents);
     }

@@ -2,6 +2,7 @@ package io.evenkeel.topology.policy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.evenkeel.core.action.Author;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
@@ -88,14 +89,19 @@ public final class PolicyJson {
     }
 
     /**
-     * Leaves out {@code rebuildWithin} while it has its default. Otherwise each version would give an unchanged file
-     * another revision, and PolicyDiffers would fire during an upgrade and after a rollback.
+     * Leaves out {@code rebuildWithin} and {@code appends} while they have their defaults. Otherwise each version would
+     * give an unchanged file another revision, and PolicyDiffers would fire during an upgrade and after a rollback.
      */
     private static String text(PolicySet policies) {
         var content = Content.of(policies.withRevision(PolicySet.NO_REVISION));
         var json = Json.tree(new String(StateJson.write(content), UTF_8));
         if (policies.decision().safety().rebuildWithin().equals(SafetyPolicy.defaults().rebuildWithin())) {
             json.withObject("/decision/safety").remove("rebuildWithin");
+        }
+        for (var entry : json.findParents("appends")) {
+            if (entry.path("appends").isNull()) {
+                ((ObjectNode) entry).remove("appends");
+            }
         }
         return json.toString();
     }

@@ -16,8 +16,14 @@ import org.jspecify.annotations.Nullable;
  * @param maxLag how far a cluster may lag and still take the traffic
  * @param aliasesOnly whether clients use these indices only through aliases, so that an index without one does not
  *     matter to them yet. Only a replicated entry can have it
+ * @param appends true for a replicated entry with {@code mode: append}, and otherwise null
  */
-public record DirectIndex(String name, @Nullable String timeField, Duration maxLag, boolean aliasesOnly) {
+public record DirectIndex(String name, @Nullable String timeField, Duration maxLag, boolean aliasesOnly,
+        @Nullable Boolean appends) {
+
+    public DirectIndex(String name, @Nullable String timeField, Duration maxLag, boolean aliasesOnly) {
+        this(name, timeField, maxLag, aliasesOnly, null);
+    }
 
     public DirectIndex(String name, @Nullable String timeField, Duration maxLag) {
         this(name, timeField, maxLag, false);
@@ -42,6 +48,11 @@ public record DirectIndex(String name, @Nullable String timeField, Duration maxL
      */
     public boolean isReplicated() {
         return timeField == null;
+    }
+
+    /** Returns whether the entry has logs, whose shippers only create documents, and may never retry a rejected one. */
+    public boolean onlyAppends() {
+        return Boolean.TRUE.equals(appends);
     }
 
     public IndexPattern pattern() {

@@ -1,27 +1,25 @@
 package io.evenkeel.lab.bench.kafka;
 
-import io.evenkeel.elasticsearch.client.ClusterClient;
-import io.evenkeel.elasticsearch.ClusterException;
-import java.util.stream.Collectors;
-import io.evenkeel.testkit.elasticsearch.NodeCredentials;
-import io.evenkeel.elasticsearch.auth.RequestCredentials;
-import io.evenkeel.elasticsearch.client.ClusterAccess;
-import java.util.ArrayList;
-import io.evenkeel.lab.bench.Bench;
-import io.evenkeel.lab.bench.BenchOptions;
-import java.time.Duration;
-import io.evenkeel.lab.bench.Figure;
-import io.evenkeel.lab.bench.Goal;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.evenkeel.replication.rules.Registry;
-import io.evenkeel.lab.bench.Rounds;
-import java.util.stream.Stream;
-import java.net.URI;
 import static io.evenkeel.lab.bench.kafka.ReplicationWorld.awaitSuccess;
 import static io.evenkeel.lab.bench.kafka.ReplicationWorld.get;
+
+import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.lab.bench.Bench;
+import io.evenkeel.lab.bench.BenchOptions;
+import io.evenkeel.lab.bench.Figure;
+import io.evenkeel.lab.bench.Goal;
+import io.evenkeel.lab.bench.Rounds;
 import io.evenkeel.lab.bench.kafka.ReplicationWorld.Cost;
+import io.evenkeel.replication.rules.Registry;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Measures how the costs of replication and of a comparison grow with ten times the indices, aliases and shards. */
 public final class GrowthBench implements Bench {
@@ -102,7 +100,7 @@ public final class GrowthBench implements Bench {
 
     /** Each index takes three requests: to create it, to fill it, and to add two aliases. */
     private static void createSmall(URI cluster, int count) {
-        try (var client = connect(cluster)) {
+        try (var client = ReplicationWorld.connect(cluster)) {
             for (int number = 0; number < count; number++) {
                 var index = new BenchIndex("small-" + number, 1, DOCUMENTS, 10);
                 String path = "/" + index.name();
@@ -122,18 +120,13 @@ public final class GrowthBench implements Bench {
         }
     }
 
-    /** A client that keeps its connection, so that it adds nothing to what is measured. */
-    private static ClusterClient connect(URI cluster) {
-        return new ClusterClient(new ClusterAccess(List.of(cluster), RequestCredentials.NONE, NodeCredentials::tls));
-    }
-
     /** Returns the median time from the acknowledgment of a bulk request until the target has all of its writes. */
     private static double measureLag(ReplicationWorld pair, int shards)
             throws IOException, InterruptedException, ClusterException {
         var index = new BenchIndex("busy", shards, DOCUMENTS * shards, 10);
         index.load(pair.source());
         try (var relay = new DelayRelay(pair.source(), ReplicationWorld.ROUND_TRIP);
-                var target = connect(pair.target())) {
+                var target = ReplicationWorld.connect(pair.target())) {
             var replicator = pair.evenkeel("replicate", relay.url(), pair.target(), index.name(), "--output", "json");
             ReplicationWorld.awaitCaughtUp(replicator);
             var seconds = new ArrayList<Double>();

@@ -1,6 +1,5 @@
 package io.evenkeel.lab.bench.kafka;
 
-import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.KafkaSettings;
@@ -12,6 +11,7 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchDistribution;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchHealth;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
+import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.kafka.KafkaBroker;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
@@ -56,6 +56,7 @@ final class KafkaWorld implements AutoCloseable {
     private final KafkaSettings kafka;
     private final BenchOptions options;
     private @Nullable ElasticsearchDistribution distribution;
+    private Engine engine = hasAllModules() ? Engine.OPENSEARCH_3 : Engine.ELASTICSEARCH_9;
 
     private static TopicSpec<Object> topic(String name) {
         return new TopicSpec<>(name, Object.class, Topics.SPREAD, Map.of("message.timestamp.type", "LogAppendTime"));
@@ -114,6 +115,11 @@ final class KafkaWorld implements AutoCloseable {
         return start(hasAllModules() ? spec.withDefaults(Map.of("reindex.remote.allowlist", "127.0.0.1:*")) : spec);
     }
 
+    /** Call this before the first node starts. */
+    void useOpenSearch() {
+        engine = Engine.OPENSEARCH_3;
+    }
+
     /** Whether the system property {@code engine.zip} names a whole OpenSearch 3, which has {@code _reindex}. */
     static boolean hasAllModules() {
         return System.getProperty("engine.zip") != null;
@@ -125,8 +131,7 @@ final class KafkaWorld implements AutoCloseable {
 
     private URI start(ElasticsearchNodeSpec spec) {
         if (distribution == null) {
-            distribution = ElasticsearchDistribution.unpack(directory,
-                    hasAllModules() ? Engine.OPENSEARCH_3 : Engine.ELASTICSEARCH_9, List.of());
+            distribution = ElasticsearchDistribution.unpack(directory, engine, List.of());
         }
         var node = new ElasticsearchNode(spec, distribution, processes);
         node.start();

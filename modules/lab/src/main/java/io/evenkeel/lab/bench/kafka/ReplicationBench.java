@@ -1,27 +1,28 @@
 package io.evenkeel.lab.bench.kafka;
 
-import java.util.ArrayList;
-import io.evenkeel.lab.bench.Bench;
-import io.evenkeel.lab.bench.BenchOptions;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.EnumSet;
-import io.evenkeel.lab.bench.Figure;
-import java.io.File;
-import java.nio.file.Files;
-import io.evenkeel.lab.bench.Goal;
-import java.io.IOException;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import io.evenkeel.events.json.Json;
-import java.util.List;
-import java.util.Map;
-import java.nio.file.Path;
-import java.util.stream.Stream;
-import java.net.URI;
-import static java.util.Objects.requireNonNull;
 import static io.evenkeel.lab.bench.kafka.ReplicationWorld.awaitSuccess;
 import static io.evenkeel.lab.bench.kafka.ReplicationWorld.get;
+import static java.util.Objects.requireNonNull;
+
+import io.evenkeel.events.json.Json;
+import io.evenkeel.lab.bench.Bench;
+import io.evenkeel.lab.bench.BenchOptions;
+import io.evenkeel.lab.bench.Figure;
+import io.evenkeel.lab.bench.Goal;
 import io.evenkeel.lab.bench.kafka.ReplicationWorld.Cost;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * Measures the first copy of an index with each tool, in one run. Each time includes the start of the tool, and ends

@@ -1,21 +1,26 @@
 package io.evenkeel.lab.bench.kafka;
 
-import io.evenkeel.lab.bench.BenchOptions;
-import io.evenkeel.testkit.process.ChildProcess;
-import io.evenkeel.elasticsearch.Deadline;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.util.stream.Gatherers;
-import java.io.IOException;
-import io.evenkeel.testkit.elasticsearch.Indices;
-import io.evenkeel.events.json.Json;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.auth.RequestCredentials;
+import io.evenkeel.elasticsearch.client.ClusterAccess;
+import io.evenkeel.elasticsearch.client.ClusterClient;
+import io.evenkeel.events.json.Json;
+import io.evenkeel.lab.bench.BenchOptions;
+import io.evenkeel.replication.rules.Registry;
+import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.elasticsearch.NodeCredentials;
+import io.evenkeel.testkit.process.ChildProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import io.evenkeel.replication.rules.Registry;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
-import java.net.URI;
+
 /** Two clusters, and the means to run and to time the programs that copy between them. */
 record ReplicationWorld(KafkaWorld world, URI source, URI target) {
 
@@ -63,7 +68,7 @@ record ReplicationWorld(KafkaWorld world, URI source, URI target) {
         return readCpu(pid).orElseThrow().toMillis() / 1e3;
     }
 
-    private static Optional<Duration> readCpu(long pid) {
+    static Optional<Duration> readCpu(long pid) {
         return ProcessHandle.of(pid).flatMap(handle -> handle.info().totalCpuDuration());
     }
 
@@ -109,6 +114,11 @@ record ReplicationWorld(KafkaWorld world, URI source, URI target) {
                 .map(Map.Entry::getKey);
         names.gather(Gatherers.windowFixed(100))
                 .forEach(some -> Indices.call(cluster, "DELETE", "/" + String.join(",", some), ""));
+    }
+
+    /** A client that keeps its connection, so that it adds nothing to what is measured. */
+    static ClusterClient connect(URI cluster) {
+        return new ClusterClient(new ClusterAccess(List.of(cluster), RequestCredentials.NONE, NodeCredentials::tls));
     }
 
     static JsonNode get(URI cluster, String path) {

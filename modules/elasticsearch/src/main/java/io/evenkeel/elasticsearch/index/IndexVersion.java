@@ -1,4 +1,4 @@
-package io.evenkeel.replication.rules;
+package io.evenkeel.elasticsearch.index;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
@@ -33,11 +33,11 @@ public record IndexVersion(int id) {
         return (id & OPENSEARCH) != 0;
     }
 
-    boolean isElasticsearchSince(int first) {
+    public boolean isElasticsearchSince(int first) {
         return !isOpenSearch() && id >= first;
     }
 
-    boolean isOpenSearchSince(int major, int minor) {
+    public boolean isOpenSearchSince(int major, int minor) {
         return isOpenSearch() && (id ^ OPENSEARCH) >= idOf(major, minor);
     }
 
