@@ -38,7 +38,7 @@ final class ReplicateRebuiltSourceFaultIT extends ShopFixture {
                     'type': 'keyword' | 'b'; ['b', 'a', 'b']; ''; 12; null; [] | a
                     'type': 'keyword', 'ignore_above': 3 | 'abc'; 'abcdef'; ['abcdef', 'a', 'uvwxyz'] | abc
                     'type': 'keyword', 'null_value': 'none' | null; ['a', null] | none
-                    'type': 'keyword', 'normalizer': 'lowercase' | 'Abc'; ['B', 'b'] | abc
+                    'type': 'keyword', 'normalizer': 'lowercase' | 'Abc'; ['B', 'a'] | abc
                     'type': 'keyword', 'doc_values': false, 'store': true | ['b', 'a'] | a
                     'type': 'keyword', 'fields': {'t': {'type': 'text'}} | ['b c', 'a b'] | b
                     *'type': 'keyword', 'normalizer': 'lowercase', 'fields': {'raw': {'type': 'keyword'}} | 'Abc' | Abc

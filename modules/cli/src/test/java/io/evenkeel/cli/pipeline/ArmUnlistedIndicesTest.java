@@ -78,12 +78,15 @@ final class ArmUnlistedIndicesTest {
     void thePrintedLinesAreEnoughAndSelectNothingThatIsListed() throws IOException {
         primary.add("logs-2027.01.04", 1).add("logs-2027.01.05", 1).add("products-1", 1).add("a+b", 1);
         // Only the generations of Elasticsearch have a date in their names.
-        primary.addDataStream("events", "2027.01.05-000001", 1).addDataStream("traces", "000001", 1).addDataStream("quiet", "000001", 0);
+        primary.addDataStream("events", "2027.01.05-000001", 1)
+                .addDataStream("traces", "000001", 1)
+                .addDataStream("quiet", "000001", 0);
 
         var lines = arm(2, "shop").lines().filter(line -> line.startsWith("  - ")).toList();
         assertThat(lines).containsExactly("  - {name: 'a*b', syncedBy: replication}",
                 "  - {name: 'events', syncedBy: external, timeField: '@timestamp'}",
-                "  - {name: 'logs-*', syncedBy: replication}", "  - {name: 'products-1', syncedBy: replication}", "  - {name: 'traces', syncedBy: replication}");
+                "  - {name: 'logs-*', syncedBy: replication}", "  - {name: 'products-1', syncedBy: replication}",
+                "  - {name: 'traces', syncedBy: replication}");
 
         edit(INDICES, INDICES + String.join("\n", lines).indent(2));
         arm(0, "shop");

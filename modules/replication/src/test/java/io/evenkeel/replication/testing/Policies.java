@@ -105,7 +105,7 @@ public final class Policies implements AutoCloseable {
                 "{'persistent': {'plugins.index_state_management': {'job_interval': 1, 'jitter': 0}}}");
         shop.call(cluster, "PUT", "/_plugins/_ism/policies/@",
                 """
-                        {'policy': {'default_state': 'hot', 'ism_template': {'index_patterns': ['@-*']}, 'states': [
+                        {'policy': {'description': 'logs', 'default_state': 'hot', 'ism_template': {'index_patterns': ['@-*']}, 'states': [
                           {'name': 'hot', 'actions': [{'rollover': {'min_doc_count': 5}}], 'transitions': [{'state_name': 'warm'}]},
                           {'name': 'warm', 'actions': [{%s}]}]}}"""
                         .formatted(action));
