@@ -54,9 +54,27 @@ record LogDrain(Clusters clusters, ServiceId service, IndexMetadata old, LogHome
         });
     }
 
+    /** Returns how many sequence numbers the old index has used. */
+    long countWrites() throws ClusterException {
+        return clusters.target().readStats(old).stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum();
+    }
+
+    /** Fails if the old index has received a write since {@link #countWrites} returned this number. */
+    void requireQuiet(long writes) throws ClusterException {
+        if (countWrites() != writes) {
+            throw stillGetsWrites();
+        }
+    }
+
+    private ClusterException stillGetsWrites() {
+        return FailureCode.TRANSIENT
+                .exception(old.name() + " still gets writes in " + clusters.target().client().name());
+    }
+
     void run(IndexRewind.Tally tally, ConcurrencyLimits.Work proceed) throws ClusterException, InterruptedException {
-        var index = home.open(clusters, old);
-        var found = new IndexClient(clusters.source().client(), home.name(), true);
+        var opened = home.open(clusters, old);
+        var index = requireNonNull(opened.index());
+        var found = new IndexClient(clusters.source().client(), opened.name(), true);
         found.refresh();
         visit(true, (shard, page) -> {
             proceed.run();
@@ -66,8 +84,7 @@ record LogDrain(Clusters clusters, ServiceId service, IndexMetadata old, LogHome
             }
         });
         if (old.isBacking() && clusters.target().count(old.name()) > 0) {
-            throw FailureCode.TRANSIENT
-                    .exception(old.name() + " still gets writes in " + clusters.target().client().name());
+            throw stillGetsWrites();
         }
     }
 

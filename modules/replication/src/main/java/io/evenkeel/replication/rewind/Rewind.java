@@ -503,7 +503,10 @@ public final class Rewind {
             throws ClusterException, InterruptedException {
         clusters.store().writeReport(service, report.about(rules.forward().selection().expressions()));
         prepareLogs();
+        var quietChecks = new HashMap<IndexMetadata, ConcurrencyLimits.Work>();
         for (var drain : drains) {
+            long writes = drain.countWrites();
+            quietChecks.put(drain.old(), () -> drain.requireQuiet(writes));
             var tally = new IndexRewind.Tally();
             drain.run(tally, proceed);
             events.accept(describe(drain.old(), tally));
@@ -520,6 +523,8 @@ public final class Rewind {
                 clusters.clock().instant());
         for (var index : leftovers) {
             proceed.run();
+            // A line that has arrived since the drain would only be in the hidden copy.
+            quietChecks.getOrDefault(index, () -> {}).run();
             new CopyCreator(clusters, events).retire(index.name(), rules.forward());
         }
         // After a crash, the rewind resumes only if some index still has a registry entry for the old direction. So
