@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.bulk.Upserts;
 import io.evenkeel.elasticsearch.definition.ClusterMetadata;
 import io.evenkeel.elasticsearch.definition.DefinitionComparison;
 import io.evenkeel.elasticsearch.index.Digester;
@@ -188,7 +189,7 @@ public final class IndexDefinition {
                 ? own.maxHits()
                 : Math.min(own.maxHits(), clusters.source().state().readDefinition(source).maxHits());
         return new ReadFormat(own.inSource(), own.inTarget(), maxHits, own.digester(), own.refreshesItself(),
-                own.isReadOnly());
+                own.isReadOnly(), own.upserts());
     }
 
     private ReadFormat format(Definition definition, @Nullable IndexMetadata source, IndexMetadata copy)
@@ -196,7 +197,7 @@ public final class IndexDefinition {
         return new ReadFormat(source == null ? true : clusters.source().readWholeSource(source),
                 clusters.target().readWholeSource(copy), definition.maxHits(),
                 new Digester(Storage.findVectors(definition.mapping())), definition.refreshesItself(),
-                definition.isReadOnly());
+                definition.isReadOnly(), Upserts.of(definition.mapping()));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.evenkeel.replication.definition;
 
+import io.evenkeel.elasticsearch.bulk.Upserts;
 import io.evenkeel.elasticsearch.index.Digester;
 
 /**
@@ -10,6 +11,7 @@ import io.evenkeel.elasticsearch.index.Digester;
  * @param maxHits the maximum number of hits per search
  * @param refreshesItself whether automatic refresh is on
  * @param isReadOnly whether the index has a write block, as during a planned switch
+ * @param upserts what an upsert into the copy stores
  */
 public record ReadFormat(Object inSource, Object inTarget, int maxHits, Digester digester, boolean refreshesItself,
-        boolean isReadOnly) {}
+        boolean isReadOnly, Upserts upserts) {}

@@ -24,16 +24,15 @@ record ActiveIndex(ReplicatedCluster cluster, IndexMetadata index) {
      * the outcome {@link BulkRequest#CHANGED}.
      */
     List<WriteOutcome> write(List<Write> writes) throws ClusterException {
-        var request = new BulkRequest(writes, index.name(), false);
+        var sent = index.isBacking() ? asUpserts(writes) : writes;
+        var request = new BulkRequest(sent, index.name(), false);
         var response = cluster.bulk(index, request.body());
         var outcomes = request.evaluate(response);
         var inexact = new ArrayList<Write>();
-        for (int i = 0; i < writes.size() && index.isBacking(); i++) {
+        for (int i = 0; i < writes.size(); i++) {
             var write = writes.get(i);
             byte[] source = write.source();
-            if (source != null && write.condition() instanceof Write.Absent
-                    && outcomes.get(i) instanceof WriteOutcome.Applied
-                    && !Arrays.equals(source, Upserts.asStored(source))) {
+            if (outcomes.get(i) instanceof WriteOutcome.Applied && !Arrays.equals(source, sent.get(i).source())) {
                 var item = response.body().path("items").path(i).path("update");
                 inexact.add(new Write(write.id(), write.routing(), source,
                         new Write.Unchanged(item.path("_seq_no").asLong(), item.path("_primary_term").asLong())));
@@ -43,6 +42,16 @@ record ActiveIndex(ReplicatedCluster cluster, IndexMetadata index) {
             cluster.bulk(index, new BulkRequest(inexact, index.name(), false).body()).orThrow();
         }
         return outcomes;
+    }
+
+    private List<Write> asUpserts(List<Write> writes) throws ClusterException {
+        var upserts = Upserts.of(cluster.state().readDefinition(index).mapping());
+        return writes.stream().map(write -> {
+            byte[] source = write.source();
+            return source != null && write.condition() instanceof Write.Absent
+                    ? new Write(write.id(), write.routing(), upserts.asStored(source), write.condition())
+                    : write;
+        }).toList();
     }
 
     /**

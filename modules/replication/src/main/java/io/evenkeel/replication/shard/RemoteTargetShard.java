@@ -2,7 +2,6 @@ package io.evenkeel.replication.shard;
 
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.bulk.BulkRequest;
-import io.evenkeel.elasticsearch.bulk.Upserts;
 import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
@@ -62,7 +61,7 @@ record RemoteTargetShard(PrimaryShard shard, IndexDefinition definition, ReadFor
         if (source == null || !shard.index().isBacking()) {
             return document;
         }
-        byte[] stored = Upserts.asStored(source);
+        byte[] stored = format.upserts().asStored(source);
         return Arrays.equals(stored, source)
                 ? document
                 : new Hit(document.id(), document.routing(), document.seqNo(), document.primaryTerm(),
