@@ -140,6 +140,10 @@ public record CopyCreator(Clusters clusters, Consumer<String> events) {
             if (source.isBacking()) {
                 return createGeneration(source, definition, link);
             }
+            if (!rules.target().generations(name).isEmpty()) {
+                // A rewind has emptied a stream whose name belongs to an ordinary index in the source.
+                new TargetStream(clusters, name, events).deleteIfEmpty();
+            }
             boolean isNameFree = old == null || step.occupant() == null;
             return isNameFree && seeds.offer(source, definition, link)
                     ? Optional.<IndexMetadata>empty()
