@@ -8,6 +8,7 @@ import io.evenkeel.elasticsearch.Concurrently;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.definition.PerClusterSettings;
 import io.evenkeel.elasticsearch.index.BackingIndex;
+import io.evenkeel.elasticsearch.index.IndexClient;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.ApiCheck;
 import io.evenkeel.replication.cluster.CatalogReader;
@@ -493,7 +494,8 @@ public final class Replicator implements AutoCloseable {
     public void refreshCopies() throws ClusterException {
         var _ = Concurrently.map(status.indices().stream().filter(IndexStatus::follows).toList(), Concurrently.READS,
                 index -> {
-                    clusters.target().index(index.index()).refresh();
+                    // The name may be that of a data stream with closed generations.
+                    new IndexClient(clusters.target().client(), index.index(), true).refresh();
                     return index;
                 });
     }
