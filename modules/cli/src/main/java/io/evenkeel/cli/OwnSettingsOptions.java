@@ -32,7 +32,7 @@ public final class OwnSettingsOptions {
     private List<String> ofPrimary = new ArrayList<>();
 
     @Option(names = "--ignore-definition", paramLabel = "KIND.NAME", split = ",",
-            description = "neither copy nor report this pipeline, stored script or synonym set, such as 'pipelines.old-*'. An alias, a field, a user or a role is only not reported")
+            description = "neither copy nor report this pipeline, stored script or synonym set, such as 'pipelines.old-*'. An alias, a field, a policy, a user or a role is only not reported")
     private List<String> ignored = new ArrayList<>();
 
     public boolean isGiven() {

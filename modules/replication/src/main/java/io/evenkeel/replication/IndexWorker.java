@@ -54,6 +54,7 @@ final class IndexWorker {
     private final CopyCloser closing;
     private final Job main;
 
+    private final @Nullable ResyncRequest resync;
     private volatile boolean mayResync;
     private @Nullable IndexCopy copy;
     private boolean wasRunning;
@@ -76,19 +77,20 @@ final class IndexWorker {
     private Deadline givesUp = Deadline.after(PATIENCE);
 
     /**
-     * @param mayResync whether an operator has requested a resync of this index. It runs at most once, and only if the
+     * @param resync null unless an operator has requested a resync of this index. It runs at most once, and only if the
      *     index is stopped or its definition differs. The request lapses once the index has caught up without a
      *     difference
      */
     IndexWorker(String name, Clusters clusters, Replicator.Settings settings, Seeding seeding, Executor threads,
-            Consumer<String> events, boolean mayResync, Instant now) {
+            Consumer<String> events, @Nullable ResyncRequest resync, Instant now) {
         this.seeding = seeding;
         this.name = name;
         this.clusters = clusters;
         this.settings = settings;
         this.threads = threads;
         this.events = events;
-        this.mayResync = mayResync;
+        this.resync = resync;
+        mayResync = resync != null;
         aliasesSince = now;
         closing = new CopyCloser(clusters, settings.permit(), events);
         main = new Job(threads, clusters.target().counters(), _ -> Duration.ZERO);
@@ -338,7 +340,7 @@ final class IndexWorker {
         mayResync &= !status.follows() || differs;
         if (mayResync && (differs || hasEffect(findCause(step), Effect.STOP))) {
             change(() -> {
-                new CopyCreator(clusters, events).resync(name, rules);
+                requireNonNull(resync).runOnce(() -> new CopyCreator(clusters, events).resync(name, rules));
                 mayResync = false;
             });
             return;

@@ -3,17 +3,16 @@ package io.evenkeel.replication;
 import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.cluster.ClusterId;
-import io.evenkeel.core.facts.DefinitionDifference;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.definition.AccessComparison;
 import io.evenkeel.elasticsearch.definition.Lifecycle;
-import io.evenkeel.elasticsearch.definition.PolicyComparison;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.definition.AliasCopy;
 import io.evenkeel.replication.definition.DefinitionCopy;
 import io.evenkeel.replication.definition.RetiredCopies;
 import io.evenkeel.replication.definition.TemporaryTemplates;
+import io.evenkeel.replication.lifecycle.LifecycleCheck;
 import io.evenkeel.replication.lifecycle.LifecycleSync;
 import io.evenkeel.replication.rules.AliasRules;
 import io.evenkeel.replication.rules.Failure;
@@ -240,21 +239,7 @@ final class MetadataSync {
 
     /** Describes the lifecycle policies that differ. For a service, {@code evenkeel run} compares them instead. */
     private List<String> comparePolicies(Collection<Lifecycle> used) throws ClusterException {
-        if (!settings.isByHand()) {
-            return List.of();
-        }
-        var source = clusters.source();
-        var target = clusters.target();
-        try {
-            return describe(
-                    new PolicyComparison(source.client(), source.ownSettings(), target.client(), target.ownSettings())
-                            .compare(used));
-        } catch (ClusterException failed) {
-            if (Failure.of(failed).effect() == Effect.RETRY) {
-                throw failed;
-            }
-            return List.of("lifecycle policies are not compared: " + failed.getMessage());
-        }
+        return settings.isByHand() ? LifecycleCheck.describeDifferences(clusters, used) : List.of();
     }
 
     /** Describes the users and roles that differ. For a service, {@code evenkeel run} compares them instead. */
@@ -270,16 +255,7 @@ final class MetadataSync {
             notCompared = access.notCompared();
             notCompared.forEach(what -> events.accept("Not compared: " + what));
         }
-        return describe(access.differences());
-    }
-
-    private static List<String> describe(List<DefinitionDifference> differences) {
-        var lines = new ArrayList<String>();
-        for (var difference : differences) {
-            lines.add(difference.describe(SOURCE, TARGET)
-                    + ". Replication does not copy this. If the target needs it, change it there");
-        }
-        return lines;
+        return access.differences().stream().map(difference -> difference.describe(SOURCE, TARGET) + ". Replication does not copy this. If the target needs it, change it there").toList();
     }
 
     List<String> problems() {

@@ -91,7 +91,7 @@ public record Plan(List<Entry> indices, List<String> excluded, List<String> defi
                 .copy(hasSourceLostData);
         warnings.addAll(definitions.warnings());
         rules.findStreamCaveats().forEach((stream, caveat) -> warnings.add(caveat.describe(stream)));
-        warnings.addAll(LifecycleCheck.predict(clusters, rules, retention));
+        warnings.addAll(LifecycleCheck.predict(clusters, rules, retention, true));
         var excluded = new Selection(rules.selection().patterns(), Set.of()).findNames(rules.source());
         excluded.removeAll(rules.selection().findNames(rules.source()));
         excluded.removeAll(rules.names());

@@ -134,6 +134,7 @@ public final class Replicator implements AutoCloseable {
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final CountDownLatch closed = new CountDownLatch(1);
     private final Map<String, IndexWorker> workers = new TreeMap<>();
+    private final Map<String, ResyncRequest> resyncs = new HashMap<>();
     private volatile ReplicationStatus status =
             new ReplicationStatus(null, List.of(), List.of(), List.of(), List.of(), null, false);
     private volatile List<IndexStatus> copies = List.of();
@@ -340,8 +341,9 @@ public final class Replicator implements AutoCloseable {
     private void poll(IndexRules rules, Instant now) throws ClusterException {
         var names = rules.names();
         workers.keySet().retainAll(names);
-        names.forEach(name -> workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, seeding,
-                threads, events, isFirstPoll && mayResync(name, rules), now)));
+        for (String name : names) {
+            workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, seeding, threads, events, findResync(name, rules), now));
+        }
 
         var early = each((name, _) -> rules.next(name, _ -> false));
         metadataSync.beforeCreation(rules, early);
@@ -479,6 +481,10 @@ public final class Replicator implements AutoCloseable {
         return workers.entrySet()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey, each -> value.apply(each.getKey(), each.getValue())));
+    }
+
+    private @Nullable ResyncRequest findResync(String name, IndexRules rules) {
+        return isFirstPoll && mayResync(name, rules) ? resyncs.computeIfAbsent(rules.label(name), _ -> new ResyncRequest()) : null;
     }
 
     private boolean mayResync(String name, IndexRules rules) {

@@ -184,6 +184,33 @@ final class ReplicateStreamsFaultIT extends ShopFixture {
     }
 
     @Test
+    void aResyncKeepsEachGenerationOnce() {
+        for (int generation = 1; generation <= 4; generation++) {
+            logs.ship(PRIMARY, 10);
+            logs.rollOver(PRIMARY);
+        }
+        replication.catchUp();
+        logs.rollOver(STANDBY);
+        new Logs(shop, "@").ship(STANDBY, 1);
+
+        assertThat(replication.resync("@", Outcome.CAUGHT_UP).retired()).hasSize(5);
+        assertThat(replication.events).filteredOn(event -> event.contains("removed the empty data stream")).hasSize(1);
+        logs.assertCompleteInBoth();
+    }
+
+    @Test
+    void anAliasThatTheTargetHasRolledOverIsReportedAtOnce() {
+        var aliased = new Logs(shop, "@-web");
+        shop.create("@-web-000001", 1, "'aliases': {'@-web': {'is_write_index': true}}");
+        aliased.ship(PRIMARY, 10);
+        replication.catchUp();
+        aliased.rollOver(STANDBY);
+        replication.limit = Duration.ofSeconds(30);
+
+        assertThat(replication.once(Outcome.INCOMPLETE).problems()).singleElement().asString().contains("has rolled it over in the target");
+    }
+
+    @Test
     void anEngineThatRejectsUpsertsIsRefused() throws IOException {
         logs.ship(PRIMARY, 10);
         try (var proxy = new FaultyProxy(shop.target)) {

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "compare", header = "Check whether the standby would return the same results",
         description = """
-                Compares mappings, settings, aliases, templates, pipelines, scripts, synonym sets, users, roles, document counts, and a \
-                random sample of the documents. Applications can keep writing. With two URLs, it only reads, and needs \
+                Compares mappings, settings, aliases, templates, pipelines, scripts, synonym sets, lifecycle policies, users, \
+                roles, document counts, and a random sample of the documents. Applications can keep writing. With two URLs, it only reads, and needs \
                 neither Kafka nor a configuration file. The report calls the first URL primary and the second standby. For \
                 the queued indices of a service, the gates also use the result.""",
         exitCodeListHeading = "%nExit codes:%n",

@@ -76,7 +76,7 @@ public final class ReplicateCommand implements Callable<Integer> {
     private String target = "";
 
     @Option(names = "--index", paramLabel = "NAME", split = ",", required = true,
-            description = "an index, an alias or a pattern; '*' for all. Exclude indices with -, as in 'shop-*,-shop-tmp-*'")
+            description = "an index, an alias, a data stream or a pattern; '*' for all. Exclude indices with -, as in 'shop-*,-shop-tmp-*'")
     private List<String> indices = new ArrayList<>();
 
     @Option(names = "--once",

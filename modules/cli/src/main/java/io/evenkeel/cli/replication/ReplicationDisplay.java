@@ -14,6 +14,7 @@ import io.evenkeel.core.text.Printable;
 import io.evenkeel.core.text.ShellLine;
 import io.evenkeel.core.time.Durations;
 import io.evenkeel.elasticsearch.Deadline;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.replication.IndexStatus;
 import io.evenkeel.replication.IndexStatus.State;
@@ -225,7 +226,8 @@ final class ReplicationDisplay {
     }
 
     private String noMatch() {
-        return "The source has no index that matches " + String.join(", ", patterns);
+        boolean namesGenerations = patterns.stream().anyMatch(pattern -> pattern.startsWith(BackingIndex.PREFIX));
+        return "The source has no index that matches " + String.join(", ", patterns) + (namesGenerations ? ". Select a data stream by its own name" : "");
     }
 
     private static String describe(IndexStatus index) {

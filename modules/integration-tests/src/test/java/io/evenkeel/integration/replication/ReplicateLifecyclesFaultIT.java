@@ -96,6 +96,7 @@ final class ReplicateLifecyclesFaultIT extends ShopServiceFixture {
     void aPolicyThatTheStandbyLacksIsReportedAndSwitchedOnOnceItExists() throws Exception {
         policies.create(PRIMARY, HARMLESS);
         createManagedAlias();
+        assertThat(replication.plan().warnings()).anyMatch(warning -> warning.contains("policies." + shop.name));
         assertThat(replication.catchUp().warnings()).anyMatch(
                 warning -> warning.contains("policies." + shop.name) && warning.contains("missing in target"));
         startService();

@@ -1,7 +1,9 @@
 package io.evenkeel.replication.lifecycle;
 
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.elasticsearch.ClusterException;
 import io.evenkeel.elasticsearch.definition.Lifecycle;
+import io.evenkeel.elasticsearch.definition.PolicyComparison;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.StateStore;
 import io.evenkeel.replication.definition.RetiredCopies;
@@ -11,6 +13,7 @@ import io.evenkeel.replication.rules.IndexRules;
 import io.evenkeel.replication.rules.Lifecycles;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,14 +55,35 @@ public record LifecycleCheck(Clusters clusters, IndexRules rules, Map<String, Li
         return new LifecycleCheck(clusters, rules, wanted);
     }
 
-    /** Returns all messages about lifecycles that replication would have. */
-    public static List<String> predict(Clusters clusters, IndexRules rules, Map<String, Duration> retention)
+    /**
+     * Returns all messages about lifecycles that replication would have.
+     *
+     * @param compares whether to include {@link #describeDifferences}
+     */
+    public static List<String> predict(Clusters clusters, IndexRules rules, Map<String, Duration> retention, boolean compares)
             throws ClusterException {
         try {
             var check = read(clusters, rules);
             var messages = new ArrayList<>(check.findUnsupported());
             check.findMissingRetention(retention).ifPresent(messages::add);
+            if (compares) {
+                messages.addAll(describeDifferences(clusters, check.wanted.values()));
+            }
             return messages;
+        } catch (ClusterException failed) {
+            return List.of(describeDenial(failed));
+        }
+    }
+
+    /** Describes the policies of these lifecycles that differ between the clusters. */
+    public static List<String> describeDifferences(Clusters clusters, Collection<Lifecycle> used) throws ClusterException {
+        var source = clusters.source();
+        var target = clusters.target();
+        try {
+            return new PolicyComparison(source.client(), source.ownSettings(), target.client(), target.ownSettings())
+                    .compare(used).stream()
+                    .map(difference -> difference.describe(new ClusterId("source"), new ClusterId("target")) + ". Replication copies no policy, so create the same one in both clusters")
+                    .toList();
         } catch (ClusterException failed) {
             return List.of(describeDenial(failed));
         }

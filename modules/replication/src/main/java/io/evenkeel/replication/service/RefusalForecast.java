@@ -50,7 +50,7 @@ public record RefusalForecast(SortedMap<String, String> refused, List<String> ca
             }
         }
         rules.findStreamCaveats().forEach((stream, caveat) -> caveats.add(caveat.describe(stream)));
-        caveats.addAll(LifecycleCheck.predict(clusters, rules, service.retention()));
+        caveats.addAll(LifecycleCheck.predict(clusters, rules, service.retention(), false));
         for (var source : List.of(service.service().primary(), service.service().standby())) {
             findObstacle(from(service, source)).ifPresent(caveats::add);
         }

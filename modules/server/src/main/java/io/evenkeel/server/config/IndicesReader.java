@@ -6,6 +6,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.IndexPattern;
 import io.evenkeel.core.facts.ReplicationReading;
+import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.events.Topics;
 import io.evenkeel.replication.rules.RetentionRules;
 import io.evenkeel.writer.QueuedCopy;
@@ -136,6 +137,8 @@ final class IndicesReader {
         } else if (!pattern.exclusions().isEmpty() && !(isReplicated && pattern.inclusion().contains("*"))) {
             entry.reportError("name", "may have exclusions only after a pattern with syncedBy: replication, as in"
                     + " 'shop-*,-shop-tmp-*'; was '" + name + "'");
+        } else if (isReplicated && name.startsWith(BackingIndex.PREFIX)) {
+            entry.reportError("name", "must name a data stream, not its generations; was '" + name + "'");
         } else if (earlier.stream().anyMatch(each -> each.name().equals(name))) {
             entry.reportError("name", "must be listed once, but an earlier entry has " + name);
         }

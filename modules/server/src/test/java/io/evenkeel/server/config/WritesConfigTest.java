@@ -209,6 +209,8 @@ final class WritesConfigTest {
                 .containsExactly(false, true);
         assertThatThrownBy(() -> parse("{name: p, syncedBy: external, timeField: at, mode: append}"))
                 .hasMessageContaining("mode");
+        assertThatThrownBy(() -> parse("{name: '.ds-logs-*', syncedBy: replication}"))
+                .hasMessageContaining("must name a data stream");
     }
 
     @Test
