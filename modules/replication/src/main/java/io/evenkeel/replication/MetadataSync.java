@@ -255,7 +255,11 @@ final class MetadataSync {
             notCompared = access.notCompared();
             notCompared.forEach(what -> events.accept("Not compared: " + what));
         }
-        return access.differences().stream().map(difference -> difference.describe(SOURCE, TARGET) + ". Replication does not copy this. If the target needs it, change it there").toList();
+        return access.differences()
+                .stream()
+                .map(difference -> difference.describe(SOURCE, TARGET)
+                        + ". Replication does not copy this. If the target needs it, change it there")
+                .toList();
     }
 
     List<String> problems() {

@@ -342,7 +342,8 @@ public final class Replicator implements AutoCloseable {
         var names = rules.names();
         workers.keySet().retainAll(names);
         for (String name : names) {
-            workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, seeding, threads, events, findResync(name, rules), now));
+            workers.computeIfAbsent(name, _ -> new IndexWorker(name, clusters, settings, seeding, threads, events,
+                    findResync(name, rules), now));
         }
 
         var early = each((name, _) -> rules.next(name, _ -> false));
@@ -484,7 +485,9 @@ public final class Replicator implements AutoCloseable {
     }
 
     private @Nullable ResyncRequest findResync(String name, IndexRules rules) {
-        return isFirstPoll && mayResync(name, rules) ? resyncs.computeIfAbsent(rules.label(name), _ -> new ResyncRequest()) : null;
+        return isFirstPoll && mayResync(name, rules)
+                ? resyncs.computeIfAbsent(rules.label(name), _ -> new ResyncRequest())
+                : null;
     }
 
     private boolean mayResync(String name, IndexRules rules) {

@@ -207,7 +207,9 @@ final class ReplicateStreamsFaultIT extends ShopFixture {
         aliased.rollOver(STANDBY);
         replication.limit = Duration.ofSeconds(30);
 
-        assertThat(replication.once(Outcome.INCOMPLETE).problems()).singleElement().asString().contains("has rolled it over in the target");
+        assertThat(replication.once(Outcome.INCOMPLETE).problems()).singleElement()
+                .asString()
+                .contains("has rolled it over in the target");
     }
 
     @Test

@@ -227,7 +227,8 @@ final class ReplicationDisplay {
 
     private String noMatch() {
         boolean namesGenerations = patterns.stream().anyMatch(pattern -> pattern.startsWith(BackingIndex.PREFIX));
-        return "The source has no index that matches " + String.join(", ", patterns) + (namesGenerations ? ". Select a data stream by its own name" : "");
+        return "The source has no index that matches " + String.join(", ", patterns)
+                + (namesGenerations ? ". Select a data stream by its own name" : "");
     }
 
     private static String describe(IndexStatus index) {

@@ -165,7 +165,9 @@ public final class AliasCopy {
                     sendInParts(changes.subList(0, changes.size() / 2));
                     sendInParts(changes.subList(changes.size() / 2, changes.size()));
                 } else if (response.error().contains("more than one write index")) {
-                    throw FailureCode.BLOCKED.exception("another program has rolled it over in the target. Save the documents of the new index there, and delete it: " + response.error());
+                    throw FailureCode.BLOCKED.exception(
+                            "another program has rolled it over in the target. Save the documents of the new index there, and delete it: "
+                                    + response.error());
                 } else {
                     throw response.failure();
                 }

@@ -60,8 +60,8 @@ public record LifecycleCheck(Clusters clusters, IndexRules rules, Map<String, Li
      *
      * @param compares whether to include {@link #describeDifferences}
      */
-    public static List<String> predict(Clusters clusters, IndexRules rules, Map<String, Duration> retention, boolean compares)
-            throws ClusterException {
+    public static List<String> predict(Clusters clusters, IndexRules rules, Map<String, Duration> retention,
+            boolean compares) throws ClusterException {
         try {
             var check = read(clusters, rules);
             var messages = new ArrayList<>(check.findUnsupported());
@@ -76,13 +76,16 @@ public record LifecycleCheck(Clusters clusters, IndexRules rules, Map<String, Li
     }
 
     /** Describes the policies of these lifecycles that differ between the clusters. */
-    public static List<String> describeDifferences(Clusters clusters, Collection<Lifecycle> used) throws ClusterException {
+    public static List<String> describeDifferences(Clusters clusters, Collection<Lifecycle> used)
+            throws ClusterException {
         var source = clusters.source();
         var target = clusters.target();
         try {
             return new PolicyComparison(source.client(), source.ownSettings(), target.client(), target.ownSettings())
-                    .compare(used).stream()
-                    .map(difference -> difference.describe(new ClusterId("source"), new ClusterId("target")) + ". Replication copies no policy, so create the same one in both clusters")
+                    .compare(used)
+                    .stream()
+                    .map(difference -> difference.describe(new ClusterId("source"), new ClusterId("target"))
+                            + ". Replication copies no policy, so create the same one in both clusters")
                     .toList();
         } catch (ClusterException failed) {
             return List.of(describeDenial(failed));

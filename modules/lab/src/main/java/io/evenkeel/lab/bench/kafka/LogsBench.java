@@ -20,11 +20,6 @@ public final class LogsBench implements Bench {
 
     private static final String STREAM = "logs";
     private static final int REQUESTS_PER_SECOND = 5;
-    private static final String LINE =
-            """
-                    {"create": {}}
-                    {"@timestamp": %d, "host": "web-%d", "status": 200, "bytes": %d, "message": "GET /products/%d?page=2 HTTP/1.1"}
-                    """;
 
     @Override
     public String name() {
@@ -94,7 +89,12 @@ public final class LogsBench implements Bench {
     private static void ship(ClusterClient source, int lines) throws ClusterException {
         long now = System.currentTimeMillis();
         String body = IntStream.range(0, lines)
-                .mapToObj(line -> LINE.formatted(now, line % 20, line, now % 10_000 + line))
+                .mapToObj(
+                        line -> """
+                                {"create": {}}
+                                {"@timestamp": %d, "host": "web-%d", "status": 200, "bytes": %d, "message": "GET /products/%d?page=2 HTTP/1.1"}
+                                """
+                                .formatted(now, line % 20, line, now % 10_000 + line))
                 .collect(Collectors.joining());
         if (source.send("POST", "/" + STREAM + "/_bulk?filter_path=errors", body)
                 .orThrow()
