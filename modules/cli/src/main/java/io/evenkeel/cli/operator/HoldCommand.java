@@ -1,5 +1,8 @@
 package io.evenkeel.cli.operator;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import io.evenkeel.admin.status.OverrideRow;
+import io.evenkeel.cli.OutputOption;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.operator.DurationLimits;
 import io.evenkeel.server.config.EvenkeelConfig;
@@ -32,6 +35,9 @@ public final class HoldCommand implements Callable<Integer> {
     @Mixin
     private ReasonOption reason = new ReasonOption();
 
+    @Mixin
+    private OutputOption output = new OutputOption();
+
     @Parameters(paramLabel = "SUBJECT", description = "cluster id, service name, CLUSTER/NODE, or * for everything")
     private Subject subject;
 
@@ -43,11 +49,15 @@ public final class HoldCommand implements Callable<Integer> {
     private boolean silence;
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, JsonProcessingException {
         var duration = options.has("--for") || isEverything() ? lasting : USUAL;
         var read = options.read();
         try (var session = options.openSession(read)) {
             var hold = session.operatorActions().hold(subject, duration, silence, options.attribution(reason.text()));
+            if (output.isJson()) {
+                output.printJson(OverrideRow.of(hold));
+                return 0;
+            }
             options.print((isEverything() ? "everything" : hold.subject()) + " is on hold until "
                     + hold.expiresAt().map(Object::toString).orElse("a person releases it") + "."
                     + (silence ? silenced(read) : ""));

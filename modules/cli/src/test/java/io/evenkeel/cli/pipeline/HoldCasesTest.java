@@ -16,6 +16,7 @@ import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.operator.Instruction;
 import io.evenkeel.core.operator.OperatorCommand;
+import io.evenkeel.events.json.Json;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,6 +86,17 @@ final class HoldCasesTest {
 
         assertThat(pipeline.events(TOPICS.overrides())).isEmpty();
         dies("shop/d0");
+        assertReplaced("shop/d0");
+    }
+
+    @Test
+    void aProgramCanReleaseItsHoldByTheIdInTheJson() {
+        var hold = Json.tree(pipeline.call(0, "hold shop --reason deployment --output json"));
+        dies("shop/d0");
+        assertNoCall();
+
+        pipeline.call(0, "release shop --id " + hold.path("id").asText());
+
         assertReplaced("shop/d0");
     }
 
