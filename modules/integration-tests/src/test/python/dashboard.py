@@ -105,6 +105,8 @@ def a_reader_sees_everything_and_has_no_buttons(page):
     page.goto(URL)
     sign_in(page, "not-the-right-token")
     expect(page.get_by_role("alert")).to_contain_text("not valid")
+    sign_in(page, "5€")
+    expect(page.get_by_role("alert")).to_contain_text("not ASCII")
     page.goto("about:blank")
     page.goto(f"{URL}/ui/#token={token('wall')}")
     expect(page).to_have_url(f"{URL}/ui/#/")
@@ -115,8 +117,22 @@ def a_reader_sees_everything_and_has_no_buttons(page):
     expect(region(page, "Services")).to_contain_text("1 of 1 could fail over now")
     expect(region(page, "Services")).to_contain_text("to search-west: ")
     inspect(page, "calm", ("phone", "light"))
-    page.get_by_role("link", name="Gates").click()
+    page.get_by_role("link", name="Details").click()
     expect(region(page, "Would a failover work now?")).to_contain_text("assumed: FAILED")
+    go_home(page)
+
+
+def odd_input_gets_an_answer(page):
+    page.goto("about:blank")
+    page.goto(f"{URL}/ui/#/cluster/%E0")
+    expect(page.get_by_role("alert")).to_contain_text("there is no cluster")
+    go_home(page)
+    page.get_by_role("button", name="Hold…").click()
+    reason = page.get_by_role("dialog").get_by_label("Reason")
+    reason.fill("  ")
+    assert reason.evaluate("input => input.validity.patternMismatch")
+    page.go_back()
+    expect(page.get_by_role("dialog")).to_have_count(0)
     go_home(page)
 
 
@@ -161,6 +177,9 @@ def the_past_has_the_switch_with_its_author_and_its_report(page):
     with follow(row.get_by_role("link", name="Report")) as report:
         expect(report.get_by_role("main")).to_contain_text("requested by ann")
         assert report.evaluate("origin") == "null", "a report must not get the session"
+    row.get_by_role("link", name="shop moved to search-west").click()
+    expect(region(page, "Timeline")).to_contain_text("forced by ann")
+    go_home(page)
 
 
 def a_dead_node_is_explained_and_its_replacement_approved(page):
@@ -188,11 +207,28 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
     expect(region(page, "Timeline")).to_contain_text("a person must approve it")
     inspect(page, "incident", ("desktop", "dark"))
     check_reading_calls()
+    before = read_silenced()
     act(region(page, "Incident"), "Silence", "known")
-    act(region(page, "Result"), "Approve", "it is dead", "search-east/data-2")
+    expect(region(page, "Incident")).to_contain_text("silenced by ann")
+    assert [each.split("@")[0] for each in read_silenced() - before] == ["search-east/data-2"]
+    go_home(page)
+    page.set_viewport_size(SIZES["phone"])
+    waiting = region(page, "Waits for your approval")
+    expect(waiting.get_by_role("button", name="Approve…")).to_be_in_viewport(ratio=1)
+    inspect(page, "approval", ("phone", "light"))
+    act(waiting, "Approve", "it is dead", "search-east/data-2")
     expect(region(page, "Timeline")).to_contain_text("by ann: it is dead")
     go_home(page)
-    expect(region(page, "Overrides")).to_contain_text("SILENCE search-east/data-2")
+    expect(region(page, "Overrides")).to_contain_text("SILENCE name=NodeDown,subject=search-east/data-2")
+    region(page, "Fleet").get_by_role("link", name="logs").click()
+    expect(region(page, "Overrides").get_by_role("listitem")).to_contain_text(["rolling upgrade"])
+    expect(region(page, "Overrides").get_by_role("button", name="Release…")).to_be_enabled()
+    go_home(page)
+
+
+def read_silenced():
+    alerts = api("GET", "status").json()["alerts"]
+    return {alert["incident"] for alert in alerts if (alert["suppressed"] or "").startswith("silenced")}
 
 
 def a_storm_is_resumed(page):
@@ -271,6 +307,7 @@ def old_data_turns_grey_and_recovers(page):
         page.wait_for_timeout(500)
     expect(page.locator("main > .view")).to_have_css("filter", "grayscale(1)")
     expect(page.get_by_role("button", name="Switch…")).to_be_disabled()
+    expect(page.get_by_role("button", name=re.compile("Acknowledge|Silence"), disabled=False)).to_have_count(0)
     expect(page.get_by_role("button", name="Stop everything…")).to_be_enabled()
     page.screenshot(path=SHOTS / "stale-desktop.png", caret="initial")
     cause("serve continues")
@@ -294,6 +331,7 @@ def the_report_of_a_drill_needs_no_other_file(page):
 
 def pipeline_story(page):
     a_reader_sees_everything_and_has_no_buttons(page)
+    odd_input_gets_an_answer(page)
     a_switch_stops_if_the_situation_changes(page)
     the_past_has_the_switch_with_its_author_and_its_report(page)
     a_dead_node_is_explained_and_its_replacement_approved(page)
@@ -345,7 +383,7 @@ def the_overview_shows_what_protects_the_service(page):
     for absent in "not known", "no nodes", "Last equal", "Replacement":
         expect(page.get_by_role("main")).not_to_contain_text(absent)
     look(page, "standalone-calm")
-    page.get_by_role("link", name="Gates").click()
+    page.get_by_role("link", name="Details").click()
     indices = page.get_by_role("group", name="Replicated indices of shop")
     expect(indices.get_by_role("row")).to_have_count(21)
     expect(indices.get_by_role("row").filter(has_text="shop-products")).to_contain_text("1,200")
@@ -373,6 +411,7 @@ def the_link_of_a_page_needs_a_sign_in_and_changes_nothing(page):
     assert changes == [f"{URL}/api/v1/session"], changes
     look(page, "standalone-incident")
     go_home(page)
+    expect(region(page, "Waits for your approval").get_by_role("button")).to_be_in_viewport(ratio=1)
     expect(region(page, "Services")).to_contain_text("Searches can fall back to standby")
     expect(page.locator(".side.active")).to_contain_text("fallback")
     look(page, "standalone-outage")
@@ -410,7 +449,7 @@ def the_result_and_the_history_name_who_approved(page):
 
 def force_comes_with_what_it_would_lose(page):
     loss = "may lack every write that standby has accepted"
-    page.get_by_role("link", name="Gates").click()
+    page.get_by_role("link", name="Details").click()
     expect(page.get_by_role("listitem").filter(has_text="--force catch-up")).to_contain_text(loss)
     look(page, "standalone-force")
     page.get_by_role("button", name="Switch back…").click()

@@ -80,7 +80,7 @@ class StatusReportTest {
                 aliasOn("search-b"), null));
         clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
         alerts.add(new AlertRow("search-a@1", Alert.Severity.PAGE, "search-a is FAILED", "search-a", FAILED_AT, "ann",
-                suppressed, "evenkeel why search-a@1", "runbook"));
+                suppressed, "evenkeel why search-a@1", "runbook", null));
     }
 
     @Test
@@ -156,7 +156,7 @@ class StatusReportTest {
     void onlyWhatIsNotNormalIsListed() {
         failSearch(null);
         alerts.add(new AlertRow("search-a/n1@1", Alert.Severity.WARN, "", "search-a", FAILED_AT, null, "explained", "",
-                "runbook"));
+                "runbook", null));
         inProgress.add(new ActionRow("", "replace logs-a/n2", List.of("logs-a"), NOW.minusSeconds(14), "requested"));
         overrides.add(OverrideRow.of(new OperatorOverride.Hold(new OperatorOverride.Terms("1", Subject.parse("logs-b"),
                 Author.verified("ann"), "upgrade", NOW, new Expiry.At(NOW.plusSeconds(600))), false)));

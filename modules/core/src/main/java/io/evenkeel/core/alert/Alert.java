@@ -99,10 +99,13 @@ public record Alert(String key, int sequence, Status status, Severity severity, 
     }
 
     /**
-     * Returns the value of a label, including {@link Labels#SEVERITY}, or an empty string if the alert does not have
-     * it.
+     * Returns the value of a label, including the derived ones, or an empty string if the alert does not have it.
      */
     public String label(String name) {
-        return name.equals(Labels.SEVERITY) ? severity.label() : labels.getOrDefault(name, "");
+        return switch (name) {
+            case Labels.SEVERITY -> severity.label();
+            case Labels.SUBJECT -> subject;
+            default -> labels.getOrDefault(name, "");
+        };
     }
 }

@@ -26,6 +26,9 @@ public final class Labels {
     /** {@code page}, {@code warn} or {@code info}. Not stored, but derived from {@link Alert#severity}. */
     public static final String SEVERITY = "severity";
 
+    /** What the alert is about. Not stored, but derived from {@link Alert#subject}. Only silences match on it. */
+    public static final String SUBJECT = "subject";
+
     public static final List<String> ALL =
             List.of(NAME, SEVERITY, CLUSTER, SERVICE, ZONE, NODE, VANTAGE, CHANNEL, PART, DRILL, IMPACT);
 

@@ -1,5 +1,6 @@
 package io.evenkeel.core.notification;
 
+import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
@@ -8,6 +9,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.operator.Subjects;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Validates the subject of a silence, because a misspelled name would silence nothing. */
@@ -22,6 +24,18 @@ public final class Silences {
     private static final int MAX_COST = 5_000;
 
     private Silences() {}
+
+    /**
+     * Returns the conditions that silence this alert and no other, also when it fires again. Empty if no silence covers
+     * it.
+     */
+    public static Optional<Subject> findExact(Alert alert) {
+        if (!Suppression.canSilence(alert)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Subject.Matching(
+                Labels.NAME + "=" + alert.label(Labels.NAME) + "," + Labels.SUBJECT + "=" + alert.subject()));
+    }
 
     /**
      * Accepts a cluster (including its nodes), a node, everything, or conditions on labels. A service is not accepted,
@@ -82,7 +96,7 @@ public final class Silences {
     public static List<Matcher> conditions(String text) {
         var matchers = Matcher.list(text);
         for (var matcher : matchers) {
-            if (!Labels.ALL.contains(matcher.label())) {
+            if (!Labels.ALL.contains(matcher.label()) && !matcher.label().equals(Labels.SUBJECT)) {
                 throw new IllegalArgumentException("'" + matcher + "': no alert has a label " + matcher.label()
                         + "; there are: " + String.join(", ", Labels.ALL));
             }

@@ -92,12 +92,14 @@ public final class Suppression {
                 .or(() -> source(alert).map(source -> "explained by " + source.title()));
     }
 
-    /**
-     * Returns the silence or hold that suppresses the alert. None covers ClockJumped, because silences do not expire
-     * while the time of the rules stands still.
-     */
+    /** No silence covers ClockJumped, because silences do not expire while the time of the rules stands still. */
+    static boolean canSilence(Alert alert) {
+        return !alert.label(Labels.NAME).equals(AlertName.CLOCK_JUMPED.label());
+    }
+
+    /** Returns the silence or hold that suppresses the alert. */
     private Optional<OperatorOverride> silence(Alert alert) {
-        if (alert.label(Labels.NAME).equals(AlertName.CLOCK_JUMPED.label())) {
+        if (!canSilence(alert)) {
             return Optional.empty();
         }
         return silences.stream().filter(override -> switch (override) {

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.operator.DurationLimits;
+import io.evenkeel.core.testing.SampleAlerts;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +31,26 @@ class SilencesTest {
             "severity!=page", "node=~d{1,2},cluster=primary"})
     void clustersNodesAndLabelsCanBeSilenced(String subject) {
         assertThatCode(() -> Silences.check(Subject.parse(subject), CLUSTERS, () -> NODES)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theSilenceOfEachKindOfAlertSuppressesOnlyThatAlert() {
+        var alerts =
+                Stream.concat(Stream.of(AlertName.values()).map(SampleAlerts::of), SampleAlerts.otherCauses().stream())
+                        .toList();
+        for (var alert : alerts) {
+            var exact = Silences.findExact(alert);
+            assertThat(exact.isEmpty()).isEqualTo(alert.label(Labels.NAME).equals(AlertName.CLOCK_JUMPED.label()));
+            exact.ifPresent(subject -> {
+                var typed = Silences.check(Subject.parse(subject.toString()), CLUSTERS, () -> NODES);
+                var conditions = Silences.conditions(typed.toString());
+                assertThat(alerts)
+                        .filteredOn(each -> conditions.stream().allMatch(condition -> condition.matches(each)))
+                        .contains(alert)
+                        .allMatch(each -> each.subject().equals(alert.subject())
+                                && each.label(Labels.NAME).equals(alert.label(Labels.NAME)));
+            });
+        }
     }
 
     @ParameterizedTest

@@ -10,7 +10,7 @@ import { fleet } from './views/fleet.js';
 import { headline, topBar } from './views/header.js';
 import { history, recentHistory } from './views/history.js';
 import { incident } from './views/incident.js';
-import { incidents } from './views/incidents.js';
+import { approvals, incidents } from './views/incidents.js';
 import { overrides, stops } from './views/overrides.js';
 import { progress } from './views/progress.js';
 import { service } from './views/service.js';
@@ -36,17 +36,19 @@ const trail = (place) => html`<nav><a href="#/">Overview</a> / ${place}</nav>`;
 
 const overview = () => state.parts.summary && html`
   <div class="columns">
-    <div>${incidents()}${stops()}${services()}${fleet()}${findings()}${recentHistory()}</div>
+    <div>${approvals()}${incidents()}${stops()}${services()}${fleet()}${findings()}${recentHistory()}</div>
     <div>${progress()}${overrides()}${changes()}</div>
   </div>`;
 
 function navigate() {
   polls.splice(0).forEach((stop) => stop());
   view = location.hash === '#/history' ? () => html`${trail('history')}${history()}` : overview;
-  const [, kind, encoded] = location.hash.match(/^#\/(incident|cluster|service)\/((?:[^%]|%\w\w)+)$/) ?? [];
+  document.querySelector('dialog')?.close();
+  const [, kind, encoded] = location.hash.match(/^#\/(incident|cluster|service)\/(.+)$/) ?? [];
   if (kind) {
     const { view: detail, path, key } = DETAILS[kind];
-    const name = decodeURIComponent(encoded);
+    // Unlike decodeURIComponent, this accepts an address that was cut off.
+    const name = new URLSearchParams(`name=${encoded}`).get('name');
     view = () => html`${trail(`${kind} ${name}`)}${detail(name)}`;
     follow('detail', path, { [key]: name });
     if (kind === 'cluster') follow('searches', 'searches', { cluster: name }, HISTORY_MS);

@@ -12,6 +12,7 @@ export const state = {
   lag: {}, // the same for the lag charts of all services
   prediction: null,
   pinnedIncidents: null, // the incidents that were listed when the pointer entered the list
+  sentIncident: null, // the incident of the last command that this page has sent
   search: '',
   notice: '',
 };

@@ -1,9 +1,10 @@
-import { hold, silence } from '../actions.js';
+import { hold, silenceCluster } from '../actions.js';
 import { call } from '../api.js';
 import { html, nothing } from '../lit.js';
 import { state, update } from '../state.js';
 import { searchChart } from './chart.js';
 import { history } from './history.js';
+import { overridesOf } from './overrides.js';
 import { ago, badge, card, empty, folded, loaded, ownHealth, searchQuality, warning } from './widgets.js';
 
 const OUTLOOKS_SHOWN = 4;
@@ -53,10 +54,10 @@ const whatIf = (subjects) => card('What if the next thing breaks?', html`
 
 export const cluster = (name) => loaded(({ status, votes }) => {
   const zones = [...new Set(status.nodes.map((node) => node.zone))].sort();
-  const health = ownHealth({ ...state.parts[`cluster/${name}`], shards: status.shards });
+  const health = ownHealth({ ...state.parts[`cluster/${name}`], state: status.state, shards: status.shards });
   return html`
     ${card('Cluster', html`
-      <div class="row"><h3>${name} ${badge(status.state)}</h3><div class="buttons">${silence(name)}${hold(name)}</div></div>
+      <div class="row"><h3>${name} ${badge(status.state)}</h3><div class="buttons">${silenceCluster(name)}${hold(name)}</div></div>
       <dl>
         <dt>Last change</dt><dd>${status.since && html`${ago(status.since)}:`} ${status.reason}</dd>
         <dt>Votes at that time</dt><dd>${votes.length ? votes.map((vote) => html`${vote.vantage} ${badge(vote.state)} `) : 'none'}</dd>
@@ -64,6 +65,7 @@ export const cluster = (name) => loaded(({ status, votes }) => {
         ${health && html`<dt>Health</dt><dd>${health}</dd>`}
         ${status.voters.expected ? html`<dt>Masters</dt><dd>${masters(status.voters)}</dd>` : nothing}
       </dl>`)}
+    ${overridesOf(name)}
     ${searchChart(name)}
     <div class="by-zone">
       ${zones.map((zone) => card(zone || 'No zone',

@@ -73,9 +73,9 @@ class ActionDialog {
   }
 
   isReady() {
-    const { confirm, starts } = this.action;
+    const { confirm, needsData } = this.action;
     const confirmed = this.version && this.preview.allowed && this.field('confirm').value.trim() === confirm;
-    return !this.sending && !(starts && isStale()) && (!confirm || confirmed);
+    return !this.sending && !(needsData && isStale()) && (!confirm || confirmed);
   }
 
   submit = async (event) => {
@@ -88,7 +88,10 @@ class ActionDialog {
       this.element.close();
       update({ notice: done });
       setTimeout(() => state.notice === done && update({ notice: '' }), NOTICE_MS);
-      if (confirm) location.hash = address('incident', incident);
+      if (confirm) {
+        update({ sentIncident: incident });
+        location.hash = address('incident', incident);
+      }
     } catch (error) {
       if (error.status === 409) this.askAgain();
       else this.error = error.message;
@@ -116,7 +119,7 @@ class ActionDialog {
   }
 
   draw = () => {
-    const { title, text, note, verb, method, confirm, reason = '', duration, command, starts, needsReason } = this.action;
+    const { title, text, note, verb, method, confirm, reason = '', duration, command, needsData, needsReason } = this.action;
     // A dialog with a preview focuses its title. Otherwise the keyboard of a phone would cover the preview.
     render(html`
       <form @submit=${this.submit} @input=${this.draw} autocomplete="off">
@@ -127,9 +130,9 @@ class ActionDialog {
         ${this.changed && html`
           <p class="callout bad" role="alert"><b>The situation has changed.</b>
             ${this.preview?.allowed ? 'Check the gates, and confirm again.' : 'This is not possible now.'}</p>`}
-        ${warning(starts && isStale() && 'The data is out of date, so you cannot send this command.')}
+        ${warning(needsData && isStale() && 'The data is out of date, so you cannot send this command.')}
         <div class="fields">
-          ${method === 'POST' || needsReason ? html`<label>Reason <input name="reason" required value=${reason}></label>` : nothing}
+          ${method === 'POST' || needsReason ? html`<label>Reason <input name="reason" required pattern=".*\\S.*" title="Say why you do this" value=${reason}></label>` : nothing}
           ${duration && html`<label>Duration <input name="for" required value=${duration}></label>`}
           ${confirm && html`<label><span>Type <b>${confirm}</b> to confirm</span> <input name="confirm" autocapitalize="off" autocorrect="off" spellcheck="false"></label>`}
         </div>

@@ -1,6 +1,6 @@
 import { html, nothing } from '../lit.js';
 import { state } from '../state.js';
-import { badge, card, date, empty, length, loaded, report, table } from './widgets.js';
+import { badge, card, date, empty, length, link, loaded, report, table } from './widgets.js';
 
 const SHOWN = 5;
 const DAY_SECONDS = 86_400;
@@ -45,9 +45,12 @@ const ending = ({ startedAt, endedAt }) => (endedAt
   ? html`<span class="muted">(ended after ${length((Date.parse(endedAt) - Date.parse(startedAt)) / 1_000)})</span>`
   : badge('WARN', 'open'));
 
+/** Except for a drill, the id of the report is that of the incident. */
+const titleOf = ({ kind, title, report: id }) => (id && kind !== 'DRILL' ? link('incident', id, title) : title);
+
 const cells = (entry) => [
   date(entry.startedAt),
-  html`${badge(entry.kind)} ${entry.title} ${entry.kind === 'INCIDENT' ? ending(entry) : nothing}`,
+  html`${badge(entry.kind)} ${titleOf(entry)} ${entry.kind === 'INCIDENT' ? ending(entry) : nothing}`,
   author(entry),
   entry.outageSeconds === null ? '–' : length(entry.outageSeconds),
   entry.report ? report(entry.report) : '–',

@@ -76,7 +76,9 @@ function timeline({ decisions, approvals }) {
 
 export function incident(id) {
   if (state.detail.error?.status === 404) {
-    return card('Timeline', empty('There is no record of this incident. A new command appears here when Evenkeel has processed it.'));
+    return card('Timeline', empty(id === state.sentIncident
+      ? 'The command is sent. It appears here when Evenkeel has processed it.'
+      : 'There is no record of this incident.'));
   }
   return loaded((found) => html`
     ${result(found)}

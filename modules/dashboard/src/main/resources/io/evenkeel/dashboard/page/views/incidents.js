@@ -1,4 +1,4 @@
-import { acknowledge, approve, hold, silence } from '../actions.js';
+import { acknowledge, approve, hold, silenceAlert } from '../actions.js';
 import { html, nothing, repeat } from '../lit.js';
 import { needsAttention, state, update } from '../state.js';
 import { address, ago, badge, card, count, folded, link, none } from './widgets.js';
@@ -9,18 +9,10 @@ const subjectOf = (incident) => incident.slice(0, incident.lastIndexOf('@'));
 export const blockedActions = (incident) =>
   (state.parts.blocked ?? []).filter((action) => subjectOf(action.incident) === subjectOf(incident));
 
-const approvals = (incident) => blockedActions(incident).filter((action) => action.approvable).map(approve);
-
-/** Returns the subject to silence. For a node alert this is only the node, so that its cluster can still page. */
-function silenced({ incident, cluster }) {
-  const nodes = (state.parts[`cluster/${cluster}`]?.zones ?? []).flatMap((zone) => Object.keys(zone.notUp));
-  return nodes.map((node) => `${cluster}/${node}`).find((node) => node === subjectOf(incident)) ?? cluster;
-}
-
 export const alertButtons = (alert) => html`
   <a class="button" href="../${alert.runbook}" target="_blank">Runbook</a>
   ${alert.acknowledgedBy ? nothing : acknowledge(alert)}
-  ${alert.cluster && html`${silence(silenced(alert))}${hold(alert.cluster)}`}`;
+  ${silenceAlert(alert)}${alert.cluster && hold(alert.cluster)}`;
 
 export const acknowledgement = ({ acknowledgedBy }) =>
   acknowledgedBy ? `acknowledged by ${acknowledgedBy}` : 'not acknowledged';
@@ -32,13 +24,25 @@ const item = (alert) => html`
     ${blockedActions(alert.incident).map(({ action, subject, gates }) =>
       html`<p>The action “${action} ${subject}” has not passed ${gates.length > 1 ? 'the gates' : 'the gate'} <b>${gates.join(', ')}</b></p>`)}
     <div class="buttons">
-      ${approvals(alert.incident)}<a class="button" href=${address('incident', alert.incident)}>Why</a>
+      <a class="button" href=${address('incident', alert.incident)}>Why</a>
       ${alertButtons(alert)}
     </div>
   </li>`;
 
 const quietList = (alerts) => html`<ul class="list">${alerts.map(({ incident, title, suppressed }) =>
   html`<li>${link('incident', incident, title)}<p class="muted">${suppressed || 'for information'}</p></li>`)}</ul>`;
+
+/** The actions that wait for a person, even if their alerts are silenced. */
+export function approvals() {
+  const waiting = (state.parts.blocked ?? []).filter((action) => action.approvable);
+  const row = (action) => html`
+    <li class="row">
+      <h3>${link('incident', action.incident, `${action.action} ${action.subject}`)}</h3>${approve(action, 0, [action])}
+    </li>`;
+  return waiting.length
+    ? card('Waits for your approval', html`<ul class="list">${repeat(waiting, ({ incident, subject }) => incident + subject, row)}</ul>`)
+    : nothing;
+}
 
 export function incidents() {
   const open = state.parts.alerts.filter(needsAttention);

@@ -23,6 +23,13 @@ export function overrides() {
     ${folded(count(arming.length, 'arming override'), arming, list)}`);
 }
 
+/** The holds and silences of a cluster and of its nodes. */
+export function overridesOf(cluster) {
+  const own = (state.parts.overrides ?? [])
+    .filter(({ kind, subject }) => ['HOLD', 'SILENCE'].includes(kind) && subject.split('/')[0] === cluster);
+  return own.length ? card('Overrides', list(own)) : nothing;
+}
+
 function stop([subject, causes]) {
   const name = subject === '*' ? 'all clusters' : subject;
   return html`<li class="row"><p>No node of <b>${name}</b> is replaced, because of ${causes.join(' and ')}.</p>${resume(subject, name)}</li>`;

@@ -68,7 +68,7 @@ export function picture(service, indicesShown = INDICES_SHOWN) {
     <div class="row">
       <h3>${situation(status)}</h3>
       <div class="buttons">
-        <a class="button" href=${address('service', name)}>Gates</a>${hold(name)}${switchOver(status)}
+        <a class="button" href=${address('service', name)}>Details</a>${hold(name)}${switchOver(status)}
         ${writesBlocked ? unblock(status) : nothing}
       </div>
     </div>

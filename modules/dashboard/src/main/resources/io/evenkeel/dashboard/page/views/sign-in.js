@@ -8,6 +8,8 @@ let failure = '';
 
 async function openSession(token) {
   try {
+    // A browser refuses to send a header with other characters.
+    if (/[^ -~]/.test(token)) throw new Error('This token is not valid: it has a character that is not ASCII.');
     const user = await call('POST', 'session', {}, { Authorization: `Bearer ${token}` });
     failure = '';
     update({ user, detail: {}, problem: '' });

@@ -69,7 +69,9 @@ export function searchQuality(searches) {
 }
 
 /** The health that a cluster reports about itself, with its shards or its number of nodes. Null if it is unknown. */
-export function ownHealth({ shards, health }) {
+export function ownHealth({ state: verdict, shards, health }) {
+  // What a failed cluster has reported is from before its failure.
+  if (verdict === 'FAILED') return null;
   if (!shards) return health ? html`${badge(health.status)} ${health.nodes ? count(health.nodes, 'node') : nothing}` : null;
   const numbers = ['unassigned', 'initializing', 'relocating'].filter((key) => shards[key]).map((key) => `${count(shards[key], 'shard')} ${key}`);
   return html`${badge(shards.status)} ${numbers.join(', ') || 'all shards assigned'}`;
