@@ -38,8 +38,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Case 294. rsyslog, with its default settings, ships numbered lines into a data stream that rolls over. It needs root,
- * to reset connections.
+ * rsyslog, with its default settings, ships numbered lines into a data stream that rolls over. It needs root, to reset
+ * connections.
  */
 @Tag("long")
 @Tag("shipper")

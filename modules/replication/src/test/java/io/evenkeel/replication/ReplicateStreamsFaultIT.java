@@ -226,7 +226,7 @@ final class ReplicateStreamsFaultIT extends ShopFixture {
         }
     }
 
-    /** History 9. A process is killed at random moments of its initial sync, and a second one runs beside it. */
+    /** A process is killed at random moments of its initial sync, and a second one runs beside it. */
     @Test
     void aStreamRollsOverAndExpiresDuringItsInitialSyncAndAfterKills() throws Exception {
         var random = new Random(Long.getLong("seed", 1));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** History 10, with real writers. See {@link Policies} for which policies are real. */
+/** Lifecycle policies, with real writers. See {@link Policies} for which policies are real. */
 @Tag("long")
 @Tag("replication")
 final class ReplicateLifecyclesFaultIT extends ShopServiceFixture {

@@ -51,10 +51,8 @@ record LogHome(String name, @Nullable IndexMetadata index) {
             String name = members.stream().allMatch(index -> index.names().anyMatch(shared::equals))
                     ? shared
                     : Rollover.stem(old.name()) + "-*";
-            return Optional.ofNullable(same)
-                    .or(() -> findCounterpart(members, old))
-                    .filter(IndexMetadata::isOpen)
-                    .map(index -> new LogHome(name, index));
+            var index = same == null ? findCounterpart(members, old).orElse(null) : same;
+            return index != null && index.isOpen() ? Optional.of(new LogHome(name, index)) : Optional.empty();
         }
         if (active.state().readGraveyard().mayContain(old)
                 || (old.isBacking() && !hasStreamTemplate(active, old.label()))) {
