@@ -1,7 +1,7 @@
 asyncapi: 3.0.0
 info:
   title: Evenkeel
-  version: 0.1.0
+  version: 0.2.0
   description: |
     The public Kafka topics of Evenkeel, with the default prefix `evenkeel.`. Each operation is one that your program
     can carry out. Consume with `isolation.level=read_committed`.

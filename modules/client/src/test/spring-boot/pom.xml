@@ -6,7 +6,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.evenkeel</groupId>
   <artifactId>spring-boot-application</artifactId>
-  <version>0.1.0</version>
+  <version>0.2.0</version>
   <packaging>pom</packaging>
   <!-- Maven finds the client's pom in the checkout, so the client need not be built or installed. -->
   <modules><module>../../../../..</module></modules>

@@ -4,7 +4,7 @@ package io.evenkeel.core.text;
 public final class Product {
 
     /** Must match the version in pom.xml. */
-    public static final String VERSION = "0.1.0";
+    public static final String VERSION = "0.2.0";
     public static final String NAME_AND_VERSION = "evenkeel " + VERSION;
 
     private Product() {}
