@@ -27,7 +27,7 @@ jobs:
         run: |
           mvn -B -ntp -q -Dquick -Dmaven.test.skip=true -Dexec.skip=true -Prelease package
           python3 -m venv target/python
-          target/python/bin/pip install -q './modules/client-python[async,kafka]'
+          target/python/bin/pip install -q './modules/client-python[async,elasticsearch,kafka]'
           target/python/bin/pip freeze --exclude evenkeel-client >target/requirements.txt
       - name: Fail if one of them has a known vulnerability
         uses: google/osv-scanner-action/osv-scanner-action@90b209d0ea55cea1da9fc0c4e65782cc6acb6e2e # v2.2.2

@@ -1,6 +1,8 @@
 """What only the adapter for opensearch-py does, and signing. ManagedDomainClientIT checks the signatures."""
 
 import json
+import subprocess
+import sys
 
 import opensearchpy
 import pytest
@@ -99,3 +101,22 @@ def test_a_session_token_with_a_line_break_is_in_no_error(service, connect, doma
     assert "secret-token" not in f"{error} {caplog.text}"
     assert isinstance(error, NotSentError)
     assert "line break" in str(error)
+
+
+def test_it_works_without_the_package_elasticsearch():
+    program = """
+import sys
+sys.modules["elasticsearch"] = None
+from evenkeel_client import Cluster, opensearch, queued
+opensearch.connect("http://127.0.0.1:1", basic_auth=("ann", "secret"), connections_per_node=2).close()
+from evenkeel_client import connect
+"""
+    errors = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True).stderr
+    assert errors.splitlines()[-1].startswith("ImportError: connect needs version 8.19 or 9")
+
+
+def test_an_unknown_option_and_two_kinds_of_credentials_are_refused():
+    with pytest.raises(TypeError, match="no option ca_cert"):
+        opensearch.connect("http://search.test:9200", ca_cert="ca.pem")
+    with pytest.raises(ValueError, match="only one of"):
+        opensearch.connect("http://search.test:9200", api_key="key", bearer_auth="token")

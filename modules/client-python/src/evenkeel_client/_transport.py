@@ -5,7 +5,7 @@ import copy
 import re
 import time
 import warnings
-from typing import Any, TypeVar
+from typing import Any
 from urllib.parse import quote
 
 from elastic_transport import (
@@ -19,7 +19,6 @@ from elastic_transport import (
     TransportApiResponse,
 )
 from elastic_transport.client_utils import DEFAULT
-from elasticsearch import AsyncElasticsearch, Elasticsearch
 
 from ._call import Call, Pin
 from ._rules.requests import Request, RequestKind
@@ -31,7 +30,7 @@ _NOT_IN_URLS = re.compile("[^!-~]+")
 _RETRY_OPTIONS = ("max_retries", "retry_on_status", "retry_on_timeout", "retry_backoff_base", "retry_backoff_cap")
 
 
-class _Node(BaseNode):
+class Node(BaseNode):
     services: ServicePerProcess
     pin: Pin | None = None
     base_url = ""
@@ -41,7 +40,7 @@ class _Node(BaseNode):
         # The official transport reads this property twice for each call.
         self.base_url = super().base_url
 
-    def pinned(self) -> "_Node":
+    def pinned(self) -> "Node":
         """Returns a node that shares the connections of this one, and stays on the cluster that is active now."""
         node, service = copy.copy(self), self.services.running()
         is_known = service and service.active.is_fresh() and service.active.side
@@ -62,7 +61,7 @@ class _Node(BaseNode):
         return Call(self.services.get(), request, timeout, self.pin, sleep)
 
 
-class BlockingNode(_Node):
+class BlockingNode(Node):
     def perform_request(
         self,
         method: str,
@@ -87,7 +86,7 @@ async def _block(seconds: float) -> None:
     time.sleep(seconds)
 
 
-class AsyncNode(_Node, BaseAsyncNode):
+class AsyncNode(Node, BaseAsyncNode):
     async def perform_request(  # type: ignore[override]
         self,
         method: str,
@@ -151,26 +150,3 @@ def _with_source(target: str, response: TransportApiResponse) -> TransportApiRes
     if "search" in target and type(body) is dict and isinstance(meta, Meta):
         return TransportApiResponse(meta, with_source(body, meta.source))
     return response
-
-
-Client = TypeVar("Client", Elasticsearch, AsyncElasticsearch)
-
-
-def pinned(client: Client) -> Client:
-    """Returns a client for a job whose calls must all reach the same cluster, such as building an index.
-
-    After a switch, each of its calls raises :class:`ClusterSwitchedError`. It neither falls back nor serves stale
-    results. It shares the connections of ``client``, and does not need to be closed.
-    """
-    nodes = getattr(client.transport, "node_pool", None)
-    if not isinstance(nodes, OneNode) or not isinstance(nodes.node, _Node):
-        raise TypeError(
-            "pinned needs a client from connect() or connect_async(). "
-            "For OpenSearch, use evenkeel_client.opensearch.pinned"
-        )
-    node = nodes.node.pinned()
-    job = client.options()
-    job._transport = copy.copy(client.transport)
-    job._transport.node_pool = nodes = copy.copy(nodes)
-    nodes.node = node
-    return job

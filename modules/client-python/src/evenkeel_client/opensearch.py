@@ -1,23 +1,28 @@
 """``opensearch-py``, set up to follow a failover. Needs the extra ``opensearch``.
 
-This is only an adapter. It hands each request to the node of a client from :func:`evenkeel_client.connect`, so the
-rules, the settings and the metrics are the same.
+This is only an adapter. It hands each request to the same node that :func:`evenkeel_client.connect` uses, so the rules,
+the settings and the metrics are the same.
 """
 
 from collections.abc import Collection, Iterator, Mapping
 from contextlib import contextmanager
+from dataclasses import fields
 from typing import TYPE_CHECKING, Any, NamedTuple, TypeVar
 from urllib.parse import quote, urlencode
 
 import elastic_transport
 import opensearchpy
-from elastic_transport.client_utils import DEFAULT
+from elastic_transport.client_utils import DEFAULT, url_to_node_config
 from opensearchpy import OpenSearch
 from opensearchpy.serializer import Serializer
 
-import evenkeel_client
-
+from ._blocking import BlockingPool
+from ._options import Options, check_options
+from ._service import ServicePerProcess
+from ._settings import Cluster
+from ._side import PoolFactory
 from ._source import with_source
+from ._transport import AsyncNode, BlockingNode, Node
 
 if TYPE_CHECKING:
     from opensearchpy import AsyncOpenSearch
@@ -30,6 +35,17 @@ _REFUSED_OPTIONS = {
     "pool_maxsize": "use connections_per_node",
     "use_ssl": "the scheme of the URL decides that",
 }
+_CONNECTION_OPTIONS = (
+    "ca_certs",
+    "client_cert",
+    "client_key",
+    "connections_per_node",
+    "http_compress",
+    "ssl_assert_hostname",
+    "ssl_context",
+    "ssl_show_warn",
+    "verify_certs",
+)
 Client = TypeVar("Client", OpenSearch, "AsyncOpenSearch")
 
 
@@ -39,13 +55,15 @@ def connect(url: str, *, serializer: Serializer | None = None, **options: Any) -
     :param serializer: serializes documents. The default is that of ``opensearch-py``
     :param options: those of :func:`evenkeel_client.connect`. The ``request_timeout`` of a call overrides ``deadline``
     """
-    node = evenkeel_client.connect(url, **_check(options)).transport.node_pool.get()
+    node = _create_node(BlockingNode, BlockingPool, url, options)
     return OpenSearch(transport_class=_BlockingTransport, node=node, serializer=serializer)
 
 
 def connect_async(url: str, *, serializer: Serializer | None = None, **options: Any) -> "AsyncOpenSearch":
     """Like :func:`connect`, for asyncio. Also needs the extra ``async``."""
-    node = evenkeel_client.connect_async(url, **_check(options)).transport.node_pool.get()
+    from ._async import AsyncPool
+
+    node = _create_node(AsyncNode, AsyncPool, url, options)
     return opensearchpy.AsyncOpenSearch(transport_class=_AsyncTransport, node=node, serializer=serializer)  # type: ignore[arg-type]
 
 
@@ -58,11 +76,43 @@ def pinned(client: Client) -> Client:
     return type(client)(transport_class=type(transport), **options)  # type: ignore[arg-type]
 
 
-def _check(options: dict[str, Any]) -> dict[str, Any]:
+def _create_node(kind: type[Node], create_pool: PoolFactory, url: str, options: dict[str, Any]) -> Node:
+    check_options(url, options)
     for name, reason in _REFUSED_OPTIONS.items():
         if name in options:
             raise ValueError(f"remove the option {name}: {reason}")
-    return options
+    own = Options(**_take(options, [field.name for field in fields(Options)]))
+    config = url_to_node_config(url).replace(**_take(options, _CONNECTION_OPTIONS))
+    node = kind(config)
+    node.services = ServicePerProcess(own.to_settings(url, config, _shared_headers(url, **options)), create_pool)
+    return node
+
+
+def _take(options: dict[str, Any], names: Collection[str]) -> dict[str, Any]:
+    return {name: options.pop(name) for name in names if name in options}
+
+
+def _shared_headers(
+    url: str,
+    *,
+    headers: Mapping[str, str] | None = None,
+    opaque_id: str | None = None,
+    api_key: str | tuple[str, str] | None = None,
+    basic_auth: str | tuple[str, str] | None = None,
+    bearer_auth: str | None = None,
+    **unknown: Any,
+) -> Mapping[str, str]:
+    if unknown:
+        raise TypeError(f"connect has no option {min(unknown)}")
+    shared = elastic_transport.HttpHeaders(headers)
+    if sum(map(bool, (api_key, basic_auth, bearer_auth, shared.get("authorization")))) > 1:
+        raise ValueError("pass only one of api_key, basic_auth, bearer_auth and the header Authorization")
+    shared.update(Cluster(url, api_key=api_key, basic_auth=basic_auth)._authorization())
+    if bearer_auth:
+        shared["authorization"] = f"Bearer {bearer_auth}"
+    if opaque_id:
+        shared["x-opaque-id"] = opaque_id
+    return shared
 
 
 class _Prepared(NamedTuple):

@@ -18,7 +18,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from confluent_kafka import KafkaError, KafkaException, Producer
-from elasticsearch.serializer import JsonSerializer
+from elastic_transport import JsonSerializer
 
 from . import _metrics
 
@@ -86,9 +86,7 @@ class QueuedWrites:
         if not isinstance(document, Mapping):
             raise ValueError(f"document must be a JSON object, was a {type(document).__name__}")
         # Elasticsearch rejects NaN. Fail here, because otherwise only the writer would see the error.
-        value = json.dumps(
-            dict(document), default=JsonSerializer().default, allow_nan=False, ensure_ascii=False, separators=(",", ":")
-        )
+        value = json.dumps(dict(document), default=_to_json, allow_nan=False, ensure_ascii=False, separators=(",", ":"))
         return self._publish(index, id, value.encode())
 
     def delete(self, index: str, id: str) -> Future[None]:
@@ -284,3 +282,8 @@ class _Publisher:
     def stop(self) -> None:
         """Makes the thread exit as soon as no write is pending."""
         self._is_closed = True
+
+
+def _to_json(value: Any) -> Any:
+    """Converts dates, UUIDs and decimals, and the arrays and numbers of NumPy and pandas."""
+    return value.tolist() if hasattr(value, "tolist") else JsonSerializer().default(value)
