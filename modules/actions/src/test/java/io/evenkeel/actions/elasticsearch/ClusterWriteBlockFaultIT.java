@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The fence on each engine. On the secured one, Evenkeel has only the privileges of the admin role. */
 @ParameterizedClass
-@EnumSource(value = Engine.class, names = {"ELASTICSEARCH_9", "ELASTICSEARCH_8", "OPENSEARCH_3"})
+@EnumSource(value = Engine.class, names = {"ELASTICSEARCH_9", "ELASTICSEARCH_8", "OPENSEARCH_3", "OPENSEARCH_3_8"})
 @Tag("long")
 @Tag("modules")
 final class ClusterWriteBlockFaultIT {

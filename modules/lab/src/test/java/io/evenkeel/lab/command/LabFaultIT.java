@@ -54,6 +54,7 @@ final class LabFaultIT {
         ELASTICSEARCH_8("kill-primary,kill-data-node", "--engine=" + Engine.ELASTICSEARCH_8),
         OPENSEARCH_2("kill-primary,kill-data-node", "--engine=" + Engine.OPENSEARCH_2),
         OPENSEARCH_3("kill-primary,kill-data-node", "--engine=" + Engine.OPENSEARCH_3),
+        OPENSEARCH_3_8("kill-primary,kill-data-node", "--engine=" + Engine.OPENSEARCH_3_8),
         /** Two cores cannot serve the six nodes of kill-data-node with the security plugin. */
         OPENSEARCH_2_SECURED("kill-primary", "--engine=" + Engine.OPENSEARCH_2_SECURED);
 
@@ -177,7 +178,7 @@ final class LabFaultIT {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"ELASTICSEARCH_8", "OPENSEARCH_2", "OPENSEARCH_3", "OPENSEARCH_2_SECURED"})
+    @EnumSource(names = {"ELASTICSEARCH_8", "OPENSEARCH_2", "OPENSEARCH_3", "OPENSEARCH_3_8", "OPENSEARCH_2_SECURED"})
     @Tag("long")
     @Tag("lab-engines")
     void otherEnginesPass(Plan plan) throws Exception {

@@ -13,7 +13,8 @@ public enum Engine {
     OPENSEARCH_2("opensearch", "2.19.3"),
     /** With its security plugin. */
     OPENSEARCH_2_SECURED("opensearch", "2.19.3"),
-    OPENSEARCH_3("opensearch", "3.2.0");
+    OPENSEARCH_3("opensearch", "3.2.0"),
+    OPENSEARCH_3_8("opensearch", "3.8.0");
 
     private final String product;
     private final String version;

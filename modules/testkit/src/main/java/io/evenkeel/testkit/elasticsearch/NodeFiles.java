@@ -121,7 +121,7 @@ record NodeFiles(Path directory, Engine engine) {
         return switch (engine) {
             case ELASTICSEARCH_9, ELASTICSEARCH_8 -> "";
             case OPENSEARCH_1, OPENSEARCH_2, OPENSEARCH_2_SECURED -> "18-:-Djava.security.manager=allow";
-            case OPENSEARCH_3 -> "-javaagent:agent/opensearch-agent.jar";
+            case OPENSEARCH_3, OPENSEARCH_3_8 -> "-javaagent:agent/opensearch-agent.jar";
         };
     }
 
