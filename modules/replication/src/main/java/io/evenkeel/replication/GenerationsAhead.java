@@ -2,6 +2,7 @@ package io.evenkeel.replication;
 
 import io.evenkeel.core.text.Counts;
 import io.evenkeel.elasticsearch.ClusterException;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.IndexRules;
@@ -40,7 +41,7 @@ final class GenerationsAhead {
         var written = new ArrayList<IndexStatus>();
         for (var index : ahead) {
             var shards = stats.getOrDefault(index.uuid(), Map.of());
-            long writes = shards.values().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum();
+            long writes = ShardStats.countWrites(shards.values());
             var count = counts.getOrDefault(index.uuid(), new Count(0, 0));
             if (writes != count.writes() && shards.size() == index.shards()) {
                 count = new Count(writes, target.count(index.name()));

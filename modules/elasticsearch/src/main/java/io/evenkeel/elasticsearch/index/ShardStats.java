@@ -1,5 +1,7 @@
 package io.evenkeel.elasticsearch.index;
 
+import java.util.Collection;
+
 /**
  * The statistics of an active primary shard. Sequence numbers start at 0, so -1 means that the shard was never written.
  *
@@ -16,5 +18,10 @@ public record ShardStats(String node, String history, long maxSeqNo, long checkp
      */
     public boolean lacksSeqNos() {
         return documents > 0 && maxSeqNo < 0;
+    }
+
+    /** Returns how many sequence numbers these shards have used. The number grows with each write to one of them. */
+    public static long countWrites(Collection<ShardStats> shards) {
+        return shards.stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum();
     }
 }

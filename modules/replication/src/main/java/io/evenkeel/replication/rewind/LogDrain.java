@@ -10,6 +10,7 @@ import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.elasticsearch.index.Digester;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.IndexClient;
+import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.Clusters;
 import io.evenkeel.replication.cluster.ConcurrencyLimits;
 import io.evenkeel.replication.cluster.PointInTime;
@@ -56,7 +57,7 @@ record LogDrain(Clusters clusters, ServiceId service, IndexMetadata old, LogHome
 
     /** Returns how many sequence numbers the old index has used. */
     long countWrites() throws ClusterException {
-        return clusters.target().readStats(old).stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum();
+        return ShardStats.countWrites(clusters.target().readStats(old));
     }
 
     /** Fails if the old index has received a write since {@link #countWrites} returned this number. */

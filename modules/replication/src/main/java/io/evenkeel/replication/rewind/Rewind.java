@@ -154,7 +154,7 @@ public final class Rewind {
         return stats.entrySet()
                 .stream()
                 .collect(Collectors.toMap(Map.Entry::getKey,
-                        index -> index.getValue().values().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum()));
+                        index -> ShardStats.countWrites(index.getValue().values())));
     }
 
     /**

@@ -26,7 +26,7 @@ public record Fingerprint(@Nullable String histories, boolean isOpen, long write
         String histories = index.uuid() + new TreeMap<>(shards).values().stream().map(ShardStats::history).toList();
         return new Fingerprint(
                 shards.size() < index.shards() ? null : UUID.nameUUIDFromBytes(histories.getBytes(UTF_8)).toString(),
-                index.isOpen(), shards.values().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum(),
+                index.isOpen(), ShardStats.countWrites(shards.values()),
                 shards.values().stream().mapToLong(ShardStats::documents).sum());
     }
 

@@ -55,7 +55,7 @@ record SourceView(Instant at, Map<String, Index> indices, IndexRules rules) {
     }
 
     private static long countWrites(Map<Integer, ShardStats> shards) {
-        return shards.values().stream().mapToLong(shard -> shard.maxSeqNo() + 1).sum();
+        return ShardStats.countWrites(shards.values());
     }
 
     enum Content {
