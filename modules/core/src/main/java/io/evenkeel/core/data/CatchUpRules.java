@@ -87,7 +87,7 @@ record CatchUpRules(DirectIndices direct, ClusterId source, ClusterId target, In
             var copy = copies.apply(entry.name());
             String behind = target + " is behind " + source + ": "
                     + copy.describeLoss(original).orElseGet(() -> copy.describeAmount(original));
-            if (!copy.exists()) {
+            if (!copy.exists() && original.exists()) {
                 facts.add(new DataFact.OutOfSync(behind));
             }
             if (entry.isReplicated()) {

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -48,6 +49,19 @@ class CatchUpRulesTest {
 
         assertThat(verdict.detail()).as(name)
                 .isEqualTo(lag == null ? "standby is at most 2m behind primary" : "standby is behind primary: " + lag);
+    }
+
+    @Test
+    void aPatternThatMatchesNothingInBothClustersRefusesNoSwitch() {
+        var sides = Stream.of("primary", "standby")
+                .map(id -> new DataComparison.Side(new ClusterId(id), List.of(IndexData.missing("logs-*")), List.of()))
+                .toList();
+        var reading = new AgentComparisons.Reading(
+                new DataComparison(new ServiceId("search"), Duration.ZERO, sides, null), NOW);
+        var rules = new CatchUpRules(DirectIndices.of(DirectIndex.replicated("logs-*", Duration.ofMinutes(2))),
+                sides.getFirst().cluster(), sides.getLast().cluster(), NOW, Gaps.NONE);
+
+        assertThat(rules.findFacts(reading, reading, null, reading).orElseThrow()).isEmpty();
     }
 
     private static IndexData index(String ages) {
