@@ -218,6 +218,7 @@ def a_dead_node_is_explained_and_its_replacement_approved(page):
     inspect(page, "approval", ("phone", "light"))
     act(waiting, "Approve", "it is dead", "search-east/data-2")
     expect(region(page, "Timeline")).to_contain_text("by ann: it is dead")
+    expect(region(page, "Timeline")).to_contain_text("I am looking at it")
     go_home(page)
     expect(region(page, "Overrides")).to_contain_text("SILENCE name=NodeDown,subject=search-east/data-2")
     region(page, "Fleet").get_by_role("link", name="logs").click()

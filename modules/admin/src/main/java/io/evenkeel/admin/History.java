@@ -2,6 +2,7 @@ package io.evenkeel.admin;
 
 import io.evenkeel.admin.log.EventLog;
 import io.evenkeel.admin.log.LogRecord;
+import io.evenkeel.admin.past.Acknowledgement;
 import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.past.LastMonth;
 import io.evenkeel.admin.past.RecentLag;
@@ -30,6 +31,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +102,15 @@ public final class History {
         return readSince(topics.operatorCommands(), incident, _ -> true).stream()
                 .flatMap(record -> record.event().flatMap(Approval::of).stream())
                 .filter(approval -> approval.incident().equals(incident))
+                .toList();
+    }
+
+    /** Returns the acknowledgements of an incident, by its id or by the key of one of its alerts, oldest first. */
+    public List<Acknowledgement> acknowledgements(String incident, List<Alert> alerts) {
+        var keys = Stream.concat(Stream.of(incident), alerts.stream().map(Alert::key)).toList();
+        return readSince(topics.operatorCommands(), incident, _ -> true).stream()
+                .flatMap(record -> record.event().flatMap(Acknowledgement::of).stream())
+                .filter(given -> keys.contains(given.incident()))
                 .toList();
     }
 

@@ -91,7 +91,7 @@ public final class LastMonth {
                         drills.stream().filter(run -> run.status() != DrillRun.Status.REFUSED).map(PastEntry::of))
                 .flatMap(Function.identity())
                 .filter(entry -> !Objects.requireNonNullElse(entry.endedAt(), entry.startedAt()).isBefore(from))
-                .sorted(Comparator.comparing(PastEntry::startedAt).reversed())
+                .sorted(Comparator.comparing(PastEntry::happenedAt).reversed())
                 .limit(MAX_ENTRIES)
                 .toList();
         var availability = new TreeMap<String, List<Day>>();

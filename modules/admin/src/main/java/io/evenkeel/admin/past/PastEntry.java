@@ -29,6 +29,11 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
         INCIDENT, APPROVAL, FAILOVER, SWITCH, DRILL
     }
 
+    /** Returns its place in the history. A move counts from its end, so that it follows its approval. */
+    Instant happenedAt() {
+        return (kind == Kind.FAILOVER || kind == Kind.SWITCH) && endedAt != null ? endedAt : startedAt;
+    }
+
     static PastEntry of(DrillRun run) {
         var result = Optional.ofNullable(run.result());
         return new PastEntry(Kind.DRILL, run.drill() + " on " + run.service() + ": " + run.status().label(),

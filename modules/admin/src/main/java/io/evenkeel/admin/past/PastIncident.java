@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param first the most urgent alert of the first notification
  * @param worst the first alert with the highest severity. A page about a failed cluster ranks above other pages
+ * @param last the most urgent alert of the latest notification
  */
-record PastIncident(String id, Headline first, Headline worst, List<String> subjects, Instant since,
+record PastIncident(String id, Headline first, Headline worst, Headline last, List<String> subjects, Instant since,
         @Nullable Instant resolvedAt, @Nullable String acknowledgedBy) {
 
     private static final Comparator<Headline> WORST_FIRST =
@@ -50,19 +51,25 @@ record PastIncident(String id, Headline first, Headline worst, List<String> subj
         var subjects = sent.alerts().stream().flatMap(alert -> alert.clusterAndService().stream()).distinct().toList();
         var headlines = sent.alerts().stream().map(Headline::of).toList();
         return new PastIncident(sent.incident(), headlines.getFirst(), Collections.min(headlines, WORST_FIRST),
-                subjects, sent.since(), sent.kind() == Notification.Kind.RESOLVED ? sent.at() : null,
-                sent.acknowledgedBy());
+                headlines.getFirst(), subjects, sent.since(),
+                sent.kind() == Notification.Kind.RESOLVED ? sent.at() : null, sent.acknowledgedBy());
     }
 
     PastIncident followedBy(PastIncident next) {
-        return new PastIncident(id, first, Collections.min(List.of(worst, next.worst), WORST_FIRST),
+        return new PastIncident(id, first, Collections.min(List.of(worst, next.worst), WORST_FIRST), next.last,
                 Stream.concat(subjects.stream(), next.subjects.stream()).distinct().toList(), since, next.resolvedAt,
                 next.acknowledgedBy == null ? acknowledgedBy : next.acknowledgedBy);
     }
 
-    /** The entry starts at the time of the first alert, so its title names that alert as well as the worst one. */
+    /**
+     * The entry starts at the time of the first alert, so its title names that alert as well as the worst one. After an
+     * outage, it also says what has followed.
+     */
     PastEntry toEntry(Uptime.Total during) {
         String title = first.key().equals(worst.key()) ? worst.text() : first.text() + ", then " + worst.text();
+        if (worst.isFailure() && !last.isFailure()) {
+            title += ". Later: " + last.text();
+        }
         return new PastEntry(PastEntry.Kind.INCIDENT, title, subjects, since, resolvedAt, acknowledgedBy,
                 PastEntry.outage(during), id);
     }

@@ -1,5 +1,6 @@
 package io.evenkeel.dashboard.api;
 
+import io.evenkeel.admin.past.Acknowledgement;
 import io.evenkeel.admin.past.Approval;
 import io.evenkeel.admin.status.ClusterDetail;
 import io.evenkeel.admin.status.Overview;
@@ -23,7 +24,8 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
 
     private static final Duration LOOK_AHEAD = Duration.ofMinutes(10);
 
-    record Incident(List<Alert> alerts, List<Decision> decisions, List<Approval> approvals) {}
+    record Incident(List<Alert> alerts, List<Decision> decisions, List<Approval> approvals,
+            List<Acknowledgement> acknowledgements) {}
 
     record Failover(boolean possible, List<GateAnswer> gates, List<String> problems, List<String> notChecked,
             List<String> notProtected) {}
@@ -78,7 +80,8 @@ record FleetEndpoints(ApiPorts ports, LiveFeed feed) {
                 .filter(found -> !found.isEmpty())
                 .findFirst()
                 .orElse(List.of());
-        var incident = new Incident(alerts, decisions, history.approvals(decisions));
+        var incident =
+                new Incident(alerts, decisions, history.approvals(decisions), history.acknowledgements(id, alerts));
         return incident.alerts().isEmpty() && incident.decisions().isEmpty()
                 ? notFound("incident", id)
                 : ApiResponse.of(200, incident);

@@ -7,6 +7,7 @@ import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
@@ -89,6 +90,7 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
         var stages = new EnumMap<Stage, Duration>(Stage.class);
         var timeline = new ArrayList<Entry>();
         var pages = new HashSet<String>();
+        var lost = new HashSet<ClusterId>();
         int actions = 0;
         for (var past : relevant(events, names)) {
             var after = Duration.between(faultAt, past.at()).truncatedTo(ChronoUnit.MILLIS);
@@ -96,11 +98,20 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
             boolean isAdoption =
                     stages.isEmpty() && past.event() instanceof FailoverTransition move && !move.isSwitching();
             var stage = isAdoption ? Optional.of(Stage.DETECTED) : stage(past.event());
-            // The stage HEALTHY is the last return to health, and only if no new failure is detected after it.
+            if (past.event() instanceof ClusterTransition cluster) {
+                if (cluster.to() == ClusterState.HEALTHY) {
+                    lost.remove(cluster.cluster());
+                } else if (stage.isPresent()) {
+                    lost.add(cluster.cluster());
+                }
+            }
+            // The stage HEALTHY is the last return to health, and only if no cluster is lost then or later.
             if (stage.isPresent() && (stage.get() == Stage.HEALTHY || stage.get() == Stage.DETECTED)) {
                 stages.remove(Stage.HEALTHY);
             }
-            stage.filter(reached -> reached == Stage.HEALTHY || wayBackAt == null || past.at().isBefore(wayBackAt))
+            stage.filter(reached -> reached == Stage.HEALTHY
+                    ? lost.isEmpty()
+                    : wayBackAt == null || past.at().isBefore(wayBackAt))
                     .ifPresent(reached -> stages.putIfAbsent(reached, after));
             actions += stage.equals(Optional.of(Stage.ACTED)) ? 1 : 0;
             if (past.event() instanceof Notification sent && isPage(sent)

@@ -95,6 +95,15 @@ class ReportTest {
     }
 
     @Test
+    void nothingIsFullyHealthyWhileTheFailedClusterIsDown() {
+        var events = List.of(cluster("primary", ClusterState.FAILED, 2), cluster("standby", ClusterState.HEALTHY, 87));
+
+        assertThat(RecoveryTimeline.of(events, Set.of("primary", "standby"), FAULT, null).stages())
+                .extracting(RecoveryTimeline.Milestone::stage)
+                .containsExactly(RecoveryTimeline.Stage.DETECTED);
+    }
+
+    @Test
     void thePageEscapesAllTextAndRefersToNoOtherFile() {
         var course = RecoveryTimeline.of(List.of(cluster("primary", ClusterState.FAILED, 2)), Set.of("primary"), FAULT,
                 null);

@@ -1,6 +1,6 @@
 import { html, nothing, svg } from '../lit.js';
 import { now, state } from '../state.js';
-import { entriesOf } from './history.js';
+import { entriesOf, isMove } from './history.js';
 import { card, empty, loaded } from './widgets.js';
 
 const MINUTE_MS = 60_000;
@@ -14,7 +14,6 @@ const LAG = [{ title: 'Replication lag', key: 'lagSeconds', unit: 's', least: 30
 const WIDTH = 1_000;
 const HEIGHT = 100;
 
-const isMove = ({ kind }) => kind === 'FAILOVER' || kind === 'SWITCH';
 const hourAndMinute = (at) => new Date(at).toISOString().slice(11, 16);
 
 function marker(entry, x) {
@@ -43,16 +42,16 @@ function plot({ title, key, unit, least }, minutes, entries, x) {
 
 function plots(subject, minutes, series) {
   const period = PERIODS_MS.find((each) => now() - each - MINUTE_MS <= Date.parse(minutes[0].at)) ?? PERIODS_MS.at(-1);
-  const from = now() - period;
+  // The axis ends on a whole minute, so that each label is exact.
+  const from = Math.ceil(now() / MINUTE_MS) * MINUTE_MS - period;
   const x = (at) => Math.round(10 * WIDTH * (at - from) / period) / 10;
   const entries = entriesOf(subject).filter((entry) => entry.kind === 'INCIDENT' || isMove(entry));
   return html`
     ${series.map((each) => plot(each, minutes, entries, x))}
-    <p class="row muted axis">${[0, 1, 2, 3].map((i) => html`<span>${hourAndMinute(from + period * i / 4)}</span>`)}
-      <span>${hourAndMinute(now())} UTC</span></p>`;
+    <p class="muted axis ticks">${[0, 1, 2, 3, 4].map((i) => html`<span>${hourAndMinute(from + period * i / 4)}</span>`)}</p>`;
 }
 
-const LEGEND = html`<span class="legend muted"><i class="incident"></i>incident <i class="move"></i>traffic moved</span>`;
+const LEGEND = html`<span class="legend muted"><i class="incident"></i>incident <i class="move"></i>traffic moved · UTC</span>`;
 
 export const searchChart = (cluster) => card('Test searches, up to 24 hours', loaded((minutes) => (minutes.length
   ? plots(cluster, minutes, SEARCHES)

@@ -12,7 +12,7 @@ const OUTLOOKS_SHOWN = 4;
 const nodeView = (node) => html`
   <li>
     <div class="row"><p><b>${node.name}</b> <span class="muted">${node.roles.join(', ')}</span></p>${badge(node.state)}</div>
-    ${node.state === 'UP' ? nothing : html`<p class="muted">${node.reason} ${node.since && html`· ${ago(node.since)}`}</p>`}
+    ${node.state === 'UP' ? nothing : html`<p class="muted clamp" tabindex="0">${node.since && html`${ago(node.since)}:`} ${node.reason}</p>`}
   </li>`;
 
 function masters({ expected, up, needed }) {

@@ -4,7 +4,7 @@ import { badge, card, date, empty, length, link, loaded, report, table } from '.
 
 const SHOWN = 5;
 const DAY_SECONDS = 86_400;
-const HEADINGS = ['Began (UTC)', 'What', 'By', 'Outage', 'Details'];
+const HEADINGS = ['Time (UTC)', 'What', 'By', 'Outage', 'Details'];
 const DRILL_NOTE = html`<p class="muted">The outage of a drill is its recovery time, rounded up. It includes failed writes. Other rows count only searches.</p>`;
 
 /** Rounds down, so that a period with an outage never shows 100 %. */
@@ -48,8 +48,10 @@ const ending = ({ startedAt, endedAt }) => (endedAt
 /** Except for a drill, the id of the report is that of the incident. */
 const titleOf = ({ kind, title, report: id }) => (id && kind !== 'DRILL' ? link('incident', id, title) : title);
 
+export const isMove = ({ kind }) => kind === 'FAILOVER' || kind === 'SWITCH';
+
 const cells = (entry) => [
-  date(entry.startedAt),
+  date(isMove(entry) ? entry.endedAt : entry.startedAt),
   html`${badge(entry.kind)} ${titleOf(entry)} ${entry.kind === 'INCIDENT' ? ending(entry) : nothing}`,
   author(entry),
   entry.outageSeconds === null ? '–' : length(entry.outageSeconds),

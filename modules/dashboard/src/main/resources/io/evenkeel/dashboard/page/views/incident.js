@@ -67,9 +67,12 @@ const step = (event) => html`
     ${foldedGates(event.gates ?? [])}
   </li>`;
 
-function timeline({ decisions, approvals }) {
-  const events = [...approvals.map((approval) => ({ ...approval, status: 'APPROVAL', reason: approval.text })), ...decisions]
-    .toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).toReversed();
+function timeline({ decisions, approvals, acknowledgements }) {
+  const events = [
+    ...acknowledgements.map((given) => ({ ...given, status: 'ACKNOWLEDGED', subject: given.by })),
+    ...approvals.map((approval) => ({ ...approval, status: 'APPROVAL', reason: approval.text })),
+    ...decisions,
+  ].toSorted((a, b) => Date.parse(a.at) - Date.parse(b.at)).toReversed();
   const list = (items) => html`<ol class="timeline">${items.map(step)}</ol>`;
   return html`${list(events.slice(0, STEPS_SHOWN))}${folded(`${events.length - STEPS_SHOWN} earlier`, events.slice(STEPS_SHOWN), list)}`;
 }
@@ -83,7 +86,7 @@ export function incident(id) {
   return loaded((found) => html`
     ${result(found)}
     ${found.alerts.length ? card('Incident', html`<ul class="list">${found.alerts.map(summary)}</ul>`) : nothing}
-    ${card('Timeline', found.decisions.length
+    ${card('Timeline', found.decisions.length + found.acknowledgements.length
       ? timeline(found)
       : empty('Evenkeel has considered no action for this alert.'), report(id, 'button'))}`);
 }

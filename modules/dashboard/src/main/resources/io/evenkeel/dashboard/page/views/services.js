@@ -80,6 +80,7 @@ export function picture(service, indicesShown = INDICES_SHOWN) {
       <dt>Failover now</dt>
       <dd>${forecast(failover.readiness)} ${whileCurrent(html`${failover.reason}
         ${failover.notBefore && html`(may change ${ahead(failover.notBefore)})`}`)}</dd>
+      ${status.missingWrites && html`<dt>Known loss</dt><dd>${status.missingWrites}</dd>`}
       <dt>Search fallback</dt>
       <dd>${forecast(fallback.availability)} ${whileCurrent(`to ${fallback.to}: ${fallback.reason}`)}</dd>
       ${dataVerdict(service)}
