@@ -42,7 +42,8 @@ part release standalone 'one process with kills, a cut network, and a damaged or
 part release three-brokers 'Kafka as on MSK: a zone or the registry is lost while the primary dies' 'on_msk tagged three-brokers'
 part release terraform 'the Terraform modules on moto' '.ci/terraform.sh check'
 part release upgrade 'from each released version to this code and back, during an incident' 'upgrade'
-# Last, because it builds the files of a release twice to check that they are reproducible.
+# These two are last, because they build the files of a release.
+part release installed 'the archive and both clients, installed as the docs say, through a failover' '.ci/release && tagged installed'
 part release packages 'the archive and the Debian package; needs root' 'deploy/verify.sh packages'
 
 # Every night.
@@ -60,6 +61,7 @@ part nightly libraries 'each row of docs/start/applications.md: healthy, with a 
 part nightly applications 'Django, Wagtail, LangChain and Spring Data with replication' 'applications'
 part nightly elasticsearch-8 'replication, the queue and compare on a secured Elasticsearch 8, and between engines' 'elasticsearch_8'
 part nightly opensearch 'the same on OpenSearch, with ingest pipelines and data streams' 'opensearch'
+part nightly opensearch-3-8 'replication, logs and the queue on OpenSearch 3.8' "tagged 'on-opensearch-3 | logs' -Dengine=opensearch-3-8"
 part nightly lab-survivors 'failovers to a standby with harmless flaws, and none to one that lacks data' 'tagged lab-survivors'
 part nightly lab-fence 'a primary that returns to clients that have stayed, on both engines' 'tagged lab-fence'
 part nightly shipper 'rsyslog through a switch, a failback, a hang and a kill; needs root' 'with_resets tagged shipper'
@@ -226,8 +228,8 @@ fuzz() {
 
 upgrade() {
   local baseline directory
-  for baseline in modules/server/src/test/resources/baseline/*; do
-    directory=$(.ci/baseline "${baseline##*/}") &&
+  for baseline in modules/server/src/test/resources/baseline/*/commit; do
+    directory=$(.ci/baseline "$(basename "${baseline%/*}")") &&
       alone tagged upgrade "-Dbaseline.lib=$directory/modules/cli/target/dist/lib" || return
   done
 }

@@ -294,7 +294,7 @@ public final class FleetView {
     }
 
     /** Returns whether any policy has been published. Works without the schema registry. */
-    boolean hasPolicy() {
+    public boolean hasPolicy() {
         return !table(topics.policies()).records().isEmpty();
     }
 

@@ -42,9 +42,11 @@ public final class ConfigOption {
     public EvenkeelConfig readDistributed() {
         var config = read();
         if (config.standalone().isPresent()) {
-            throw new ConfigException(List.of(file() + " has no kafka, schemaRegistry and vantages. Add them for '"
-                    + spec.commandLine().getCommandSpec().qualifiedName()
-                    + "', or run all parts in one process with 'evenkeel standalone'"));
+            throw new ConfigException(
+                    List.of(file() + " is for 'evenkeel standalone', which runs all parts in one process. For '"
+                            + spec.commandLine().getCommandSpec().qualifiedName() + "', "
+                            + (config.embedded().isPresent() ? "add kafka, schemaRegistry and vantages, and " : "")
+                            + "leave out the section standalone"));
         }
         return config;
     }

@@ -106,7 +106,7 @@ class CommandsTest {
             @TempDir Path directory) throws IOException {
         var file = Files.writeString(directory.resolve("evenkeel.yaml"), "clusters: [{id: a, endpoint: 'http://a'}]");
 
-        assertThat(call(command + " --config " + file).errors()).contains("Add them for 'evenkeel " + command + "'");
+        assertThat(call(command + " --config " + file).errors()).contains("For 'evenkeel " + command + "', add kafka");
     }
 
     @Test

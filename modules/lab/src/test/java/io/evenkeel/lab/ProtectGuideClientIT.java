@@ -273,8 +273,9 @@ final class ProtectGuideClientIT {
                         .isEqualTo(status));
     }
 
+    /** Returns the code blocks of the steps. The rehearsal would start a second lab. */
     private static List<MatchResult> readBlocks(String page) throws IOException {
-        return BLOCK.matcher(Files.readString(PAGES.resolve(page))).results().toList();
+        return BLOCK.matcher(Files.readString(PAGES.resolve(page)).split("## Rehearse", 2)[0]).results().toList();
     }
 
     /** Returns the code blocks from the heading to the end of the page. */

@@ -31,7 +31,7 @@ final class ReleasedUsageTest {
     private static final Map<String, String> INTENDED_BREAKS = Map.of();
 
     static List<Path> releases() throws IOException {
-        return list(BASELINES).stream().map(release -> release.resolve("documented")).toList();
+        return list(BASELINES).stream().map(release -> release.resolve("documented")).filter(Files::exists).toList();
     }
 
     private static List<Path> list(Path directory) throws IOException {

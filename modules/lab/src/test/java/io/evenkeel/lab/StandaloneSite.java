@@ -9,8 +9,10 @@ import io.evenkeel.cli.Evenkeel;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.decision.event.Decision;
+import io.evenkeel.embedded.registry.SchemaRegistry;
 import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.command.OwnCommandLine;
+import io.evenkeel.server.config.ConfigFile;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.testkit.aws.AwsEndpoint;
 import io.evenkeel.testkit.dns.LabResolver;
@@ -18,6 +20,7 @@ import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNodeSpec;
 import io.evenkeel.testkit.elasticsearch.Engine;
 import io.evenkeel.testkit.elasticsearch.Indices;
+import io.evenkeel.testkit.kafka.KafkaBroker;
 import io.evenkeel.testkit.process.ChildCommand;
 import io.evenkeel.testkit.process.ChildProcess;
 import io.evenkeel.testkit.process.FreePorts;
@@ -62,8 +65,9 @@ final class StandaloneSite implements AutoCloseable {
     final ElasticsearchNode primary;
     final ElasticsearchNode standby;
 
-    /** The jars of another version of Evenkeel, which then runs the process and the commands. */
-    private @Nullable Path jars;
+    /** The command of another build of Evenkeel, which then runs the process and the commands. */
+    private @Nullable List<String> program;
+    private @Nullable SchemaRegistry registry;
     private ChildProcess process;
     private int starts;
     private int commands;
@@ -99,11 +103,69 @@ final class StandaloneSite implements AutoCloseable {
 
     /** Chooses the version for later starts and commands: the directory of its jars, or null for this version. */
     void use(@Nullable Path jars) {
-        this.jars = jars;
+        program = jars == null ? null : OwnCommandLine.wordsWith(jars);
+    }
+
+    /** Like {@link #use}, for the launcher of an installed release. */
+    void useLauncher(Path launcher) {
+        program = List.of(launcher.toString());
+    }
+
+    /** Starts a broker and a registry, and names them in the configuration. The process must be started afterwards. */
+    KafkaBroker addOwnKafka() throws IOException {
+        var broker = new KafkaBroker(processes);
+        broker.start();
+        registry = new SchemaRegistry(processes.directory().resolve("schemas.json"));
+        registry.start();
+        Files.writeString(file(), Files.readString(file()) + """
+                kafka: {bootstrapServers: "%s", replicationFactor: 1, stateDirectory: "%s/state"}
+                schemaRegistry: {url: "%s", autoRegister: true}
+                """.formatted(broker.bootstrapServers(), processes.directory(), registry.url()));
+        return broker;
+    }
+
+    /** Lists the outside vantage point {@code office}. Call this after {@link #addOwnKafka}. */
+    void addOutsideVantage() throws IOException {
+        edit("standalone: {", "vantages: [{name: office, zone: us-east-1b}]\nstandalone: {zone: us-east-1a, ");
+    }
+
+    /** Adds the queued index {@code products} to the service. Call this after {@link #addOwnKafka}. */
+    void addQueuedProducts() throws IOException {
+        edit("indices: [", "indices: [{name: products, syncedBy: queue}, ");
+        for (var node : List.of(primary, standby)) {
+            Indices.call(node.url(), "PUT", "/products", """
+                    {"settings": {"auto_expand_replicas": "0-1"},
+                     "mappings": {"properties": {"name": {"type": "keyword"}}}}""");
+        }
+    }
+
+    void edit(String text, String replacement) throws IOException {
+        assertThat(file()).content().contains(text);
+        Files.writeString(file(), Files.readString(file()).replace(text, replacement));
+    }
+
+    /** Starts another process than {@code standalone}, such as an agent. */
+    ChildProcess launch(String name, String... arguments) {
+        return installation.launch(name, Stream.concat(evenkeel().stream(), Stream.of(arguments)).toList(), Map.of());
+    }
+
+    /** What an application needs to find the service and its clusters. */
+    Map<String, String> variables() {
+        return Map.of("SEARCH_URL", "http://" + LabPlan.DNS_NAME + ":" + primary.url().getPort(), "SEARCH_PRIMARY_URL",
+                primary.url().toString(), "SEARCH_STANDBY_URL", standby.url().toString(), "EVENKEEL_DNS",
+                installation.resolver(), "KAFKA_SERVERS", ConfigFile.read(file()).kafka().bootstrapServers());
+    }
+
+    /** Waits for the page that asks for an approval, gives it, and waits until the DNS name leads to the standby. */
+    void approveFailover() {
+        var page = awaitAlert(AlertName.CLUSTER_FAILED, alert -> alert.command().startsWith("evenkeel approve"));
+        assertThat(routed()).as("before the approval").isEqualTo(primary);
+        succeed("approve " + page.incident() + " --reason checked");
+        patiently().until(() -> routed().equals(standby));
     }
 
     private List<String> evenkeel() {
-        return jars == null ? OwnCommandLine.words() : OwnCommandLine.wordsWith(jars);
+        return program == null ? OwnCommandLine.words() : program;
     }
 
     /** Starts the process. It does not wait until the process is ready. */
@@ -147,7 +209,7 @@ final class StandaloneSite implements AutoCloseable {
 
     /** @param line separated by spaces, without {@code evenkeel} */
     CommandResult run(String line) {
-        if (jars != null) {
+        if (program != null) {
             var words = Stream.concat(evenkeel().stream(), Stream.of(line.split(" ", -1))).toList();
             var command = installation.launch("command-" + ++commands, words, Map.of());
             return new CommandResult(command.onExit().join(), Assertions.contentOf(command.log().toFile()));
@@ -287,5 +349,8 @@ final class StandaloneSite implements AutoCloseable {
     @Override
     public void close() {
         installation.close();
+        if (registry != null) {
+            registry.close();
+        }
     }
 }

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.admin.status.AlertRow;
 import io.evenkeel.admin.status.OverrideRow;
 import io.evenkeel.core.alert.AlertName;
+import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.elasticsearch.definition.Lifecycle;
 import io.evenkeel.replication.cluster.StoredJson;
@@ -98,6 +99,7 @@ final class StandaloneUpgradeFaultIT {
                     .contains("evenkeel_generation"));
         }
         assertThat(StoredSample.readValues(site)).contains("\"peak\":{");
+        StoredSample.write(site, Path.of("target/sample-of-this-version"));
         // The snapshot is of another cluster, so both versions must leave its record alone.
         String seeds = new String(
                 StoredJson.write(
@@ -128,6 +130,32 @@ final class StandaloneUpgradeFaultIT {
         assertOverridesAre(overrides);
         patiently().until(() -> StoredSample.readValues(site).contains("\"rebuildWithin\":\"PT7M\""));
         rollBackWithAFence(unchanged);
+        rollBackFromOwnKafka(unchanged);
+    }
+
+    /** The released version has no standalone process on another Kafka, so its {@code run} takes the topics over. */
+    private void rollBackFromOwnKafka(String releasedFile) throws IOException {
+        site.process().stop(Duration.ofSeconds(45));
+        site.addOwnKafka();
+        site.addOutsideVantage();
+        site.use(null);
+        site.start();
+        site.succeed("hold standby --reason on-own-kafka");
+        site.awaitStatus(status -> status.services().getFirst().state() == ClusterState.HEALTHY);
+        String policy = site.status().policy();
+        site.process().stop(Duration.ofSeconds(45));
+
+        Files.writeString(site.file(), Files.readString(site.file()).replaceFirst("(?m)^standalone: .*$", ""));
+        site.use(released);
+        var run = site.launch("run", "run");
+        site.awaitStatus(status -> !status.policy().equals(policy));
+        assertThat(site.run("status --all").output()).contains("on-own-kafka");
+        run.kill9();
+
+        Files.writeString(site.file(), releasedFile);
+        site.start();
+        site.awaitStatus(
+                status -> status.overrides().stream().anyMatch(row -> row.kind() == OperatorOverride.Kind.ARM));
     }
 
     /** The released version takes the fence for the block of a switch. */

@@ -1,16 +1,18 @@
 package io.evenkeel.admin.status;
 
-import io.evenkeel.core.action.GateName;
+import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.decision.SearchFallback;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.drill.DrillRun;
+import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.whatif.DecisionSnapshot;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -19,10 +21,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param active the cluster that receives the traffic
  * @param state the state of the active cluster
+ * @param missingWrites the writes that a failover is about to leave behind, or has left; null if none is known
  * @param lastDrill null if the service has never had a drill
  */
 public record ServiceRow(String name, String active, String other, boolean onPrimary, ClusterState state,
-        Failover failover, FallbackRow fallback, @Nullable LastDrill lastDrill) {
+        Failover failover, FallbackRow fallback, @Nullable String missingWrites, @Nullable LastDrill lastDrill) {
 
     /** Whether the service would fail over if its active cluster failed now. */
     public enum Readiness {
@@ -83,7 +86,26 @@ public record ServiceRow(String name, String active, String other, boolean onPri
         }
         return new ServiceRow(service.id().value(), active.value(), service.other(active).value(),
                 active.equals(service.primary()), decision.state().cluster(active).state(), failover,
-                FallbackRow.of(decision.fallback(service)), lastDrill.orElse(null));
+                FallbackRow.of(decision.fallback(service)),
+                describeMissingWrites(decision, service, active).orElse(null), lastDrill.orElse(null));
+    }
+
+    /** After a failover, the number stands until the rewind has counted the unreplicated writes exactly. */
+    private static Optional<String> describeMissingWrites(DecisionSnapshot decision, Service service,
+            ClusterId active) {
+        var state = decision.state();
+        var passive = service.other(active);
+        if (state.cluster(active).state().failsSearches()) {
+            return state.comparisons().about(service, passive, decision.asOf()).describeMissingWrites();
+        }
+        var known = state.services().get(service.id().value());
+        var move = known == null ? null : known.status().move();
+        var old = state.comparisons().replication(service, passive).orElse(null);
+        if (move == null || move.isVerified() || old == null
+                || old.reading().state() != ReplicationReading.State.REWINDING) {
+            return Optional.empty();
+        }
+        return state.comparisons().about(service, active, decision.asOf()).describeMissingWrites();
     }
 
     private static Failover check(DecisionSnapshot decision, Service service, Function<Service, FailoverCheck> checks) {
@@ -123,26 +145,22 @@ public record ServiceRow(String name, String active, String other, boolean onPri
 
     /** Reports a blocking gate as the reason, even if an earlier gate only defers. */
     private static Failover stopped(FailoverCheck check) {
-        var decision = check.decision();
-        return decision.gates()
-                .stream()
-                .filter(GateAnswer::blocks)
-                .findFirst()
-                .map(gate -> new Failover(gate.gate().isDryRun() ? Readiness.DRY_RUN : Readiness.BLOCKED,
-                        describeBlock(gate, decision.gates()), gate.nextCheckAt()))
-                .or(() -> check.problems()
-                        .stream()
-                        .findFirst()
-                        .map(problem -> new Failover(Readiness.BLOCKED, problem, null)))
-                .orElseGet(() -> new Failover(Readiness.WAITING, decision.reason(), decision.nextCheckAt()));
-    }
-
-    /** Beside a missing approval, also names the next gate that has not passed, because approving would not suffice. */
-    private static String describeBlock(GateAnswer block, List<GateAnswer> gates) {
-        var other = gates.stream()
-                .filter(gate -> block.gate() == GateName.APPROVAL && !gate.isYes() && !gate.equals(block))
-                .findFirst();
-        return describe(block) + other.map(gate -> ". Also: " + describe(gate)).orElse("");
+        String approval = check.needsApproval() ? ". It also needs your approval" : "";
+        var obstacles = check.obstacles();
+        for (var gate : obstacles) {
+            if (gate.blocks()) {
+                return new Failover(gate.gate().isDryRun() ? Readiness.DRY_RUN : Readiness.BLOCKED,
+                        describe(gate) + approval, gate.nextCheckAt());
+            }
+        }
+        if (!check.problems().isEmpty()) {
+            return new Failover(Readiness.BLOCKED, check.problems().getFirst(), null);
+        }
+        if (check.needsApproval()) {
+            var first = obstacles.getFirst();
+            return new Failover(Readiness.WAITING, describe(first) + approval, first.nextCheckAt());
+        }
+        return new Failover(Readiness.WAITING, check.decision().reason(), check.decision().nextCheckAt());
     }
 
     private static String describe(GateAnswer gate) {

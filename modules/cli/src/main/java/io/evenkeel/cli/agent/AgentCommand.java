@@ -1,12 +1,15 @@
 package io.evenkeel.cli.agent;
 
 import io.evenkeel.cli.ConfigOption;
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.probe.endpoint.HealthEndpointSettings;
 import io.evenkeel.server.agent.AgentProcess;
+import io.evenkeel.server.config.ConfigException;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AgentSetup;
 import io.evenkeel.server.process.ShutdownSignal;
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -32,7 +35,11 @@ public final class AgentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var read = config.readDistributed();
+        var read = config.read();
+        if (read.standalone().isPresent() && (read.vantages().size() == 1 || vantage.equals(Vantage.THIS_HOST))) {
+            throw new ConfigException(List.of(config.file() + " is for 'evenkeel standalone', which probes by itself."
+                    + " Another agent needs kafka, schemaRegistry, and its own entry in vantages"));
+        }
         var own = config.vantage(read, vantage);
         var endpoint = healthEndpoint(read);
         try (var signal = new ShutdownSignal()) {

@@ -87,8 +87,15 @@ public final class PrepareCommand implements Callable<Integer> {
         return read.services().stream().anyMatch(service -> service.standby().equals(cluster.id()));
     }
 
+    /** Of several items that are skipped for one reason, only the first is printed. */
+    private boolean repeatsLast(Preparation.Item item) {
+        var last = items.isEmpty() ? null : items.getLast();
+        return last != null && item.outcome() == PreparationResult.SKIPPED && last.outcome() == item.outcome()
+                && last.cluster().equals(item.cluster()) && last.details().equals(item.details());
+    }
+
     private void add(Preparation.Item item) {
-        if (!output.isJson()) {
+        if (!output.isJson() && !repeatsLast(item)) {
             var out = spec.commandLine().getOut();
             if (items.isEmpty() || !items.getLast().cluster().equals(item.cluster())) {
                 out.println(item.cluster());

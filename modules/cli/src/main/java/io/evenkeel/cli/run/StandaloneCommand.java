@@ -13,12 +13,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-@Command(name = "standalone", header = "Run all of Evenkeel in one process, without your own Kafka", description = """
-        Runs the pipeline, one agent, the writer (replication) and the dashboard on an embedded Kafka. The \
-        configuration must not contain kafka, schemaRegistry or vantages. Data is stored in standalone.directory, by \
-        default /var/lib/evenkeel/standalone. A single host cannot distinguish a dead cluster from a failure of its \
-        own network, so failovers and replacements wait for your approval by default.""",
-        exitCodeListHeading = "%nExit codes:%n",
+@Command(name = "standalone", header = "Run all of Evenkeel in one process", description = """
+        Runs the pipeline, one agent, the writer (replication) and the dashboard. Without kafka and schemaRegistry in \
+        the configuration, it starts an embedded Kafka, and stores its data in standalone.directory, by default \
+        /var/lib/evenkeel/standalone. To use your own Kafka, name both beside a standalone section. A single host \
+        cannot distinguish a dead cluster from a failure of its own network, so failovers and replacements wait for \
+        your approval by default.""", exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {" 1:a component has failed, or another process uses the data directory",
                 " 2:wrong command line or configuration", "74:the data directory is damaged, or its disk is full"},
         footer = """
@@ -34,8 +34,9 @@ public final class StandaloneCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, IOException {
         var read = config.read();
         if (read.standalone().isEmpty()) {
-            throw new ConfigException(List.of(config.file() + " names your own Kafka. Remove kafka, schemaRegistry and"
-                    + " vantages, or start 'evenkeel run' and the other processes separately"));
+            throw new ConfigException(List
+                    .of(config.file() + " names your own Kafka, but has no section standalone. Add 'standalone: {}',"
+                            + " or start 'evenkeel run' and the other processes separately"));
         }
         try (var signal = new ShutdownSignal()) {
             return StandaloneProcess.run(read, config.file(), signal);

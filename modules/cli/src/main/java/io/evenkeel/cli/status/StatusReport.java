@@ -55,6 +55,7 @@ record StatusReport(PrintWriter out, FleetStatus status, List<WriteBlockNote> bl
         }
         printAlerts();
         printServices();
+        printMissingWrites();
         printWriteBlocks();
         printFallbacks();
         printQueues();
@@ -188,6 +189,16 @@ record StatusReport(PrintWriter out, FleetStatus status, List<WriteBlockNote> bl
                             : Plural.of(queue.documents(), "document") + ", " + queue.seconds() + " s",
                     queue.equalAt() == null ? "unknown" : relative(queue.equalAt()),
                     Objects.requireNonNullElse(queue.coverage(), "-"), state == null ? "-" : state);
+        }
+        printTable(table);
+    }
+
+    private void printMissingWrites() {
+        var table = new TextTable("SERVICE", "KNOWN LOSS");
+        for (var service : status.services()) {
+            if (service.missingWrites() != null) {
+                table.row(service.name(), service.missingWrites());
+            }
         }
         printTable(table);
     }

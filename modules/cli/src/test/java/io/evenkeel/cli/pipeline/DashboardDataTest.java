@@ -3,6 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.evenkeel.admin.past.Acknowledgement;
 import io.evenkeel.admin.past.LastMonth;
 import io.evenkeel.admin.past.PastEntry;
 import io.evenkeel.admin.past.SearchMinute;
@@ -11,6 +12,8 @@ import io.evenkeel.admin.status.Overview;
 import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.NodeTarget;
+import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.testing.SampleAlerts;
@@ -71,6 +74,29 @@ final class DashboardDataTest {
                 .contains(tuple("shop is down", 20L), tuple("Evenkeel moved shop to standby", 20L));
         assertThat(running.searches("primary", pipeline.now())).extracting(SearchMinute::failedPercent)
                 .containsExactly(100);
+    }
+
+    @Test
+    void theHistoryHasAFailoverAfterItsApprovalAndTheReasonOfAnAcknowledgement() throws IOException {
+        pipeline.putInForce(pipeline.fileWith("armed: true", "armed: true, approval: [failover]"));
+        agent.reportCluster("primary", false);
+        pipeline.pass(Duration.ofSeconds(30));
+        String incident = FleetStatus.read(pipeline.fleet()).alerts().getFirst().incident();
+        pipeline.call(0, "alerts acknowledge " + incident + " --by ann --reason looking");
+        pipeline.pass(Duration.ofSeconds(2));
+        pipeline.call(0, "approve " + incident + " --by ann --reason dead");
+        pipeline.pass(Duration.ofSeconds(2));
+
+        assertThat(summarize(pipeline.lastMonth()).entries()).extracting(PastEntry::kind)
+                .containsSubsequence(PastEntry.Kind.FAILOVER, PastEntry.Kind.APPROVAL, PastEntry.Kind.INCIDENT);
+        assertThat(pipeline.history().acknowledgements(incident, List.of())).extracting(Acknowledgement::reason)
+                .containsExactly("looking");
+
+        pipeline.publish(InMemoryPipeline.TOPICS.decisionInputs(), new TrafficCheck(new ServiceId("shop"),
+                Duration.ZERO, "standby", "standby", true, List.of(), List.of()));
+        pipeline.pass(Duration.ofSeconds(35));
+        assertThat(summarize(pipeline.lastMonth()).entries()).extracting(PastEntry::title)
+                .contains("shop is down. Later: shop works again, on standby");
     }
 
     @Test
@@ -144,7 +170,7 @@ final class DashboardDataTest {
     void aMissingApprovalDoesNotHideAGateThatStillWaits() throws IOException {
         pipeline.putInForce(pipeline.fileWith("standbyHealthyFor: 0s", "standbyHealthyFor: 5m, approval: [failover]"));
 
-        assertThat(failover().reason()).contains("(gate approval)", "(gate standby)");
+        assertThat(failover().reason()).contains("needs your approval", "(gate standby)");
     }
 
     @Test

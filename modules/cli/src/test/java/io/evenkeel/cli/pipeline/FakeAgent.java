@@ -28,12 +28,18 @@ public final class FakeAgent {
             new ProbeResult.Timing(Duration.ofMillis(3), Duration.ZERO, Duration.ofSeconds(2));
 
     private final Topics topics;
+    private final Vantage vantage;
     private final BiConsumer<TopicSpec<?>, Object> publisher;
     private final Map<NodeId, String> instances = new HashMap<>();
     private long counter;
 
     /** @param publisher returns when the topic has the event */
     public FakeAgent(Topics topics, BiConsumer<TopicSpec<?>, Object> publisher) {
+        this(topics, VANTAGE, publisher);
+    }
+
+    FakeAgent(Topics topics, Vantage vantage, BiConsumer<TopicSpec<?>, Object> publisher) {
+        this.vantage = vantage;
         this.topics = topics;
         this.publisher = publisher;
     }
@@ -51,7 +57,7 @@ public final class FakeAgent {
 
     /** Finds a cluster that serves searches. */
     public void findCluster(String cluster) {
-        publisher.accept(topics.targets(), new HealthInput.ClusterExpected(new ClusterId(cluster), List.of(VANTAGE)));
+        publisher.accept(topics.targets(), new HealthInput.ClusterExpected(new ClusterId(cluster), List.of(vantage)));
         reportCluster(cluster, true);
     }
 
@@ -63,7 +69,7 @@ public final class FakeAgent {
     public NodeId findNode(NodeId node, String instance, String role, String zone) {
         instances.put(node, instance);
         publisher.accept(topics.targets(), new NodeTarget(node, instance, "http://127.0.0.1:1", zone, List.of(role),
-                node.cluster().value(), List.of(VANTAGE), NodeTarget.Phase.EXPECTED));
+                node.cluster().value(), List.of(vantage), NodeTarget.Phase.EXPECTED));
         report(node, true);
         return node;
     }
@@ -92,6 +98,6 @@ public final class FakeAgent {
     }
 
     private ProbeSource source() {
-        return new ProbeSource(VANTAGE.name(), VANTAGE.zone(), "test", "boot", ++counter);
+        return new ProbeSource(vantage.name(), vantage.zone(), "test", "boot", ++counter);
     }
 }

@@ -30,6 +30,7 @@ import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.facts.TrafficCheck;
@@ -82,6 +83,7 @@ final class InMemoryPipeline implements AutoCloseable {
     private final Policies policies = new Policies();
     private final InMemoryLog log = new InMemoryLog(this::brokerTime);
     private final Path file;
+    private final Vantage vantage;
     private final HoldFile holdFile;
     private final InMemoryStreams streams;
     private final InlineActions actions;
@@ -113,6 +115,7 @@ final class InMemoryPipeline implements AutoCloseable {
         file = Files.writeString(directory.resolve("evenkeel.yaml"),
                 (yaml.startsWith("standalone:") ? "" : distributed) + "actions: {home: " + directory + "}\n" + yaml);
         var config = ConfigFile.read(file);
+        vantage = config.vantages().getFirst();
         policies.publish(config.policies());
         holdFile = HoldFile.in(directory);
         streams = new InMemoryStreams(directory.resolve("state"), log, this::brokerTime, policies,
@@ -217,7 +220,7 @@ final class InMemoryPipeline implements AutoCloseable {
 
     /** An agent whose nodes are instances that Auto Scaling knows. */
     FakeAgent agent() {
-        return new FakeAgent(TOPICS, (topic, event) -> {
+        return new FakeAgent(TOPICS, vantage, (topic, event) -> {
             if (event instanceof NodeTarget node) {
                 instances.with(node.incarnation(), new InstanceHealth.PreState.Healthy(node.autoScalingGroup()));
             }

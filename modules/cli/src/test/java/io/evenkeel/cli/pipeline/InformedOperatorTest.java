@@ -23,7 +23,6 @@ import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.testing.SampleReadings;
 import io.evenkeel.server.config.ConfigFile;
-import io.evenkeel.server.doctor.Finding;
 import io.evenkeel.server.doctor.PipelineChecks;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -168,10 +167,9 @@ final class InformedOperatorTest {
         pipeline.call(0, "hold search --reason upgrade");
         pipeline.pass(Duration.ofSeconds(1));
 
-        assertThat(PipelineChecks.failovers(pipeline.fleet()))
-                .filteredOn(finding -> String.valueOf(finding.text()).contains("a person must approve it"))
-                .extracting(Finding::level)
-                .containsExactly(Finding.Level.WARNING);
+        assertThat(PipelineChecks.failovers(pipeline.fleet())).extracting(finding -> String.valueOf(finding.text()))
+                .anyMatch(text -> text.contains("hold"))
+                .noneMatch(text -> text.contains("a person must approve it"));
     }
 
     @Test

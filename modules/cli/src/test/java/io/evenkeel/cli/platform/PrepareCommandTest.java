@@ -87,7 +87,8 @@ final class PrepareCommandTest {
         server.start();
         primary = "http://127.0.0.1:" + server.getAddress().getPort();
         try {
-            assertThat(prepare(1, "primary", "--yes")).contains("the cluster does not respond", ", 1 failed.");
+            assertThat(prepare(1, "primary", "--yes")).containsOnlyOnce("the cluster does not respond")
+                    .contains(", 1 failed.");
         } finally {
             server.stop(0);
         }

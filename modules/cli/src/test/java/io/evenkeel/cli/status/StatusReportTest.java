@@ -46,8 +46,8 @@ class StatusReportTest {
     private final List<AlertRow> alerts = new ArrayList<>();
     private final List<ActionRow> inProgress = new ArrayList<>();
     private final List<OverrideRow> overrides = new ArrayList<>();
-    private final List<ServiceRow> services = new ArrayList<>(List.of(
-            new ServiceRow("logs", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY, aliasOn("logs-b"), null)));
+    private final List<ServiceRow> services = new ArrayList<>(List.of(new ServiceRow("logs", "logs-a", "logs-b", true,
+            ClusterState.HEALTHY, READY, aliasOn("logs-b"), null, null)));
     private final List<ClusterRow> clusters =
             new ArrayList<>(List.of(cluster("logs-a", ClusterState.HEALTHY, NodeState.UP)));
 
@@ -77,7 +77,7 @@ class StatusReportTest {
     private void failSearch(@Nullable String suppressed) {
         var waiting = new Failover(Readiness.BLOCKED, "search-b healthy for 21 s of 60 s", NOW.plusSeconds(39));
         services.add(new ServiceRow("search", "search-a", "search-b", true, ClusterState.FAILED, waiting,
-                aliasOn("search-b"), null));
+                aliasOn("search-b"), null, null));
         clusters.add(cluster("search-a", ClusterState.FAILED, NodeState.DOWN));
         alerts.add(new AlertRow("search-a@1", Alert.Severity.PAGE, "search-a is FAILED", "search-a", FAILED_AT, "ann",
                 suppressed, "evenkeel why search-a@1", "runbook", null));
@@ -99,7 +99,7 @@ class StatusReportTest {
     @EnumSource(names = "READY", mode = EnumSource.Mode.EXCLUDE)
     void theFirstLineNamesAServiceThatIsNotProtected(Readiness readiness) {
         services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY,
-                new Failover(readiness, "ann holds shop", null), aliasOn("logs-b"), null));
+                new Failover(readiness, "ann holds shop", null), aliasOn("logs-b"), null, null));
 
         assertThat(status().headline().text()).startsWith("OK: ").endsWith(switch (readiness) {
             case UNCHECKED -> "The data of shop is not checked.";
@@ -112,9 +112,9 @@ class StatusReportTest {
     @Test
     void searchesThatCouldNotFallBackAreListedInACalmFleet() {
         services.add(new ServiceRow("shop", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY,
-                new FallbackRow("logs-b", Availability.UNAVAILABLE, "orders is missing"), null));
+                new FallbackRow("logs-b", Availability.UNAVAILABLE, "orders is missing"), null, null));
         services.add(new ServiceRow("wiki", "logs-a", "logs-b", true, ClusterState.HEALTHY, READY,
-                new FallbackRow("logs-b", Availability.UNKNOWN, "the credentials are rejected"), null));
+                new FallbackRow("logs-b", Availability.UNKNOWN, "the credentials are rejected"), null, null));
 
         assertThat(text()).contains("Searches of 1 of 3 services could fall back now.", """
                 SEARCHES OF  FALL BACK NOW

@@ -1,6 +1,7 @@
 package io.evenkeel.core.action;
 
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -82,5 +83,15 @@ public enum GateName {
     @Override
     public String toString() {
         return label();
+    }
+
+    /**
+     * Returns whether this gate only waits for the approval that the policy requires anyway. That approval also
+     * overrides {@code witness}.
+     *
+     * @param pending all gates that have not passed
+     */
+    public boolean awaitsApproval(Collection<GateName> pending) {
+        return (this == APPROVAL || this == WITNESS) && pending.contains(APPROVAL);
     }
 }

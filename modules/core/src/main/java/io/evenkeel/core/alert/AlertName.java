@@ -171,6 +171,10 @@ public enum AlertName {
         return alert.severity() == Alert.Severity.PAGE && isOneOf(alert, CLUSTER_FAILED);
     }
 
+    public static boolean isServiceUnprotected(Alert alert) {
+        return isOneOf(alert, SERVICE_UNPROTECTED);
+    }
+
     /** Returns whether the alert suggests that the cluster {@code to} could not take over the service, now or soon. */
     public static boolean endangersFailover(Alert alert, ServiceId service, ClusterId to) {
         // For replicated indices, DocumentsDiffer names no cluster, because only the copy can be wrong.

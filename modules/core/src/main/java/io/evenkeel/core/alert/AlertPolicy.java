@@ -1,6 +1,7 @@
 package io.evenkeel.core.alert;
 
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,11 @@ public record AlertPolicy(List<Service> services, Set<String> pagers, boolean is
 
     public AlertPolicy withClientUrls(Map<ClusterId, String> next) {
         return new AlertPolicy(services, pagers, isStandalone, next);
+    }
+
+    /** Returns whether this vantage point is the standalone process itself, and not an outside agent. */
+    boolean isOwn(Vantage vantage) {
+        return isStandalone && vantage.name().equals(Vantage.THIS_HOST);
     }
 
     /** Returns the advice for a distributed installation, unless this is a standalone process. */

@@ -32,7 +32,7 @@ final class AlertTexts {
 
     static AlertText silent(List<KnownVantage> affected, AlertPolicy policy) {
         var first = affected.getFirst();
-        if (policy.isStandalone()) {
+        if (policy.isOwn(first.vantage())) {
             return AlertText.of("Evenkeel has no recent probe results for " + clusters(affected), why(first.cluster()),
                     RunProblems.CHECK_OWN_HOST, first.reason());
         }
@@ -46,7 +46,7 @@ final class AlertTexts {
 
     static AlertText unreliable(List<KnownVantage> affected, AlertPolicy policy) {
         var first = affected.getFirst();
-        if (policy.isStandalone()) {
+        if (policy.isOwn(first.vantage())) {
             return AlertText.of("Evenkeel does not trust its own probes, and ignores their failures",
                     why(first.cluster()), "Check the network and the CPU of its host",
                     "Clusters: " + clusters(affected), first.reason());

@@ -53,9 +53,7 @@ final class ProtectionAlerts {
         if (status == null || !status.active().equals(service.standby())) {
             String title = service.id() + " runs on " + service.primary() + " again";
             step.resolve(onStandby(service.id()), title,
-                    title + readiness.map(gates -> gates.allowsFailover()
-                            ? ", and can fail over"
-                            : ". It cannot fail over yet: " + gates.failover().getFirst().detail()).orElse(""));
+                    title + readiness.map(ProtectionAlerts::describeFailover).orElse(""));
         } else {
             step.report(new Problem(onStandby(service.id()),
                     new IncidentId("service/" + service.id(), status.since()).toString(), Severity.WARN,
@@ -64,13 +62,21 @@ final class ProtectionAlerts {
         }
     }
 
+    private static String describeFailover(Readiness readiness) {
+        var obstacle = readiness.findObstacle();
+        if (obstacle.isPresent()) {
+            return ". It cannot fail over yet: " + obstacle.get().detail();
+        }
+        return ", and can fail over" + (readiness.failover().isEmpty() ? "" : " after your approval");
+    }
+
     /**
      * Builds the text for a service that runs on its standby. It omits the lag of the primary, because the lag varies
      * with each reading, and each new text publishes a new version of the alert.
      */
     private AlertText describeStandby() {
         var primary = service.primary();
-        boolean isBlocked = readiness.filter(gates -> !gates.allowsFailover()).isPresent();
+        boolean isBlocked = readiness.flatMap(Readiness::findObstacle).isPresent();
         String runs =
                 service.id() + " runs on " + service.standby() + (isBlocked ? " and cannot fail over again. " : ". ");
         if (!isHealthy(primary)) {
@@ -124,7 +130,7 @@ final class ProtectionAlerts {
         var alerts = new DataAlerts(step);
         var name = AlertName.SERVICE_UNPROTECTED;
         var blocks = readiness.stream().flatMap(gates -> gates.failover().stream()).toList();
-        var first = blocks.stream().filter(block -> block.gate() != GateName.APPROVAL).findFirst();
+        var first = readiness.flatMap(Readiness::findObstacle);
         if (first.isEmpty()) {
             alerts.resolve(name, service.id(), "No gate blocks a failover of " + service.id()
                     + (blocks.isEmpty() ? "" : ", apart from your approval"));

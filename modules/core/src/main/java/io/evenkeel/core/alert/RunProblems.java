@@ -293,12 +293,14 @@ public final class RunProblems {
     }
 
     /**
-     * Reports an empty data directory. This is only a warning, because a first start looks the same. It is resolved
-     * after an hour, or when an operator first arms Evenkeel.
+     * Reports that a standalone process has started without its state. This is only a warning, because a first start
+     * looks the same. It is resolved after an hour, or when an operator first arms Evenkeel.
+     *
+     * @param storage where the state is kept, such as {@code data directory}
      */
-    public static ProblemReported emptyDirectory(String host) {
+    public static ProblemReported emptyStart(String host, String storage) {
         return ProblemReported.firing(AlertName.RECORDS_LOST, "data-directory", Severity.WARN,
-                "Evenkeel on " + host + " is new, or has lost its data directory. It is in dry run",
+                "Evenkeel on " + host + " is new, or has lost its " + storage + ". It is in dry run",
                 List.of("This is normal at the first start",
                         "If it has run before, its holds, its arming and its history are lost. Set them again"),
                 new Remedy.Diagnose());
@@ -348,8 +350,8 @@ public final class RunProblems {
                 "Evenkeel on " + host + " has stopped: it neither replicates, alerts nor fails over", reason);
     }
 
-    /** Resolves {@link #emptyDirectory}, which would otherwise delay the first drill. */
-    public static ProblemReported armedAfterEmptyDirectory() {
+    /** Resolves {@link #emptyStart}, which would otherwise delay the first drill. */
+    public static ProblemReported armedAfterEmptyStart() {
         return ProblemReported.resolved(AlertName.RECORDS_LOST, "data-directory", "An operator has armed Evenkeel");
     }
 }

@@ -6,6 +6,9 @@ package io.evenkeel.core.cluster;
  * @param zone the failure domain of the vantage point, which on AWS is an Availability Zone
  */
 public record Vantage(String name, String zone) {
+    /** The name of the vantage point inside {@code evenkeel standalone}. */
+    public static final String THIS_HOST = "this-host";
+
     public Vantage {
         Names.checked("vantage", name);
         Names.checked("zone", zone);

@@ -207,6 +207,14 @@ public record DataJudge(Comparisons comparisons, Service service, ClusterId clus
     }
 
     /**
+     * Names the writes that replication has seen in the source, but has not copied. While the source works, most of
+     * them are only on their way.
+     */
+    public Optional<String> describeMissingWrites() {
+        return replication().flatMap(known -> new ReplicationFacts(service, known).describeMissingWrites());
+    }
+
+    /**
      * Returns the age of the oldest write or delete that the replicated indices may lack. Nothing is excused here.
      * Empty if it is unknown, as during an initial sync.
      */

@@ -71,8 +71,7 @@ public final class Outages {
     }
 
     /** Returns since when the cluster has been in this state, or null if it is in another one. */
-    @Nullable
-    Instant since(ClusterId cluster, ClusterState state) {
+    public @Nullable Instant since(ClusterId cluster, ClusterState state) {
         var current = current(cluster);
         return current != null && current.state() == state ? current.from() : null;
     }

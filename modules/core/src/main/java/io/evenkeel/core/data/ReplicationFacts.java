@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicatedData.Lag;
 import io.evenkeel.core.facts.ReplicatedData.Shortfall;
@@ -173,6 +174,25 @@ record ReplicationFacts(Service service, KnownReplication known) {
         return lines;
     }
 
+    /** See {@link DataJudge#describeMissingWrites}. */
+    Optional<String> describeMissingWrites() {
+        var listed = known.findIndices().orElse(null);
+        if (listed == null || known.wentBack()) {
+            return Optional.empty();
+        }
+        var behind = listed.worst()
+                .stream()
+                .filter(index -> index.uncopied() > 0)
+                .sorted(Comparator.comparing(CopiedIndices.Index::uncopied).reversed())
+                .toList();
+        if (behind.isEmpty()) {
+            return Optional.empty();
+        }
+        long writes = behind.stream().mapToLong(CopiedIndices.Index::uncopied).sum();
+        return Optional.of(known.reading().cluster() + " lacks at least " + Counts.exact(writes, "write") + ", in "
+                + behind.getFirst().name() + (behind.size() == 1 ? "" : " and " + (behind.size() - 1) + " more"));
+    }
+
     /** See {@link DataJudge#describeCompleteness}. */
     Optional<String> describeCompleteness() {
         var writes = oldest(Lag::writesAsOf).orElse(null);
@@ -180,7 +200,8 @@ record ReplicationFacts(Service service, KnownReplication known) {
             return Optional.empty();
         }
         var deletes = oldest(Lag::deletesAsOf).orElseThrow();
-        return Optional.of((known.lacksDocuments() ? "Apart from the documents that it is known to lack, " : "")
+        return Optional.of(describeMissingWrites().map(missing -> missing + ". ").orElse("")
+                + (known.lacksDocuments() ? "Apart from the documents that it is known to lack, " : "")
                 + known.reading().cluster() + " has every replicated write up to " + Times.second(writes)
                 + (deletes.getEpochSecond() < writes.getEpochSecond()
                         ? ", and every delete up to " + Times.second(deletes)

@@ -85,9 +85,7 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
     private record Assumption(ClusterTransition failed, @Nullable Fault open) {
 
         List<DecisionOutput> simulate(DecisionState state, DecisionPolicy policy, Instant now) {
-            var copy = state.copy();
-            // Assume only that the failover delay has passed. The cluster has accepted writes until now.
-            copy.comparisons().noteOutage(AssumedFailure.of(state.cluster(failed.cluster()), now, policy, now));
+            var copy = AssumedFailure.beginIn(state, failed.cluster(), policy, now);
             // Clear the last verdict, so that a failure that was already decided is decided and published again.
             if (open != null) {
                 copy.put(open.undecided());
@@ -113,7 +111,9 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
                         + "Otherwise check that the pipeline is running")
                 : traffic.problems(now));
         if (service.placement().spansRegions()) {
-            RegionLoss.ofActive(service, active, cluster.expectedVantages()).missingMajority().ifPresent(problems::add);
+            RegionLoss.ofActive(service, active, cluster.expectedVantages(), policy.safety().quorum())
+                    .missingMajority()
+                    .ifPresent(problems::add);
         }
         var other = service.other(active);
         return new FailoverCheck(service, active, cluster.state(), other, state.cluster(other).state(),
@@ -137,12 +137,23 @@ public record FailoverCheck(Service service, ClusterId active, ClusterState acti
 
     /**
      * Returns whether the service would fail over as soon as an operator gives the approval that the policy requires.
-     * The same approval also overrides the {@code witness} gate.
      */
     public boolean needsOnlyApproval() {
-        var blocking = decision.gates().stream().filter(gate -> !gate.isYes()).map(GateAnswer::gate).toList();
-        return problems.isEmpty() && blocking.contains(GateName.APPROVAL)
-                && List.of(GateName.APPROVAL, GateName.WITNESS).containsAll(blocking);
+        return problems.isEmpty() && needsApproval() && obstacles().isEmpty();
+    }
+
+    public boolean needsApproval() {
+        return pending().contains(GateName.APPROVAL);
+    }
+
+    /** Returns the gates that would not pass even with the required approval. */
+    public List<GateAnswer> obstacles() {
+        var pending = pending();
+        return decision.gates().stream().filter(gate -> !gate.isYes() && !gate.gate().awaitsApproval(pending)).toList();
+    }
+
+    private List<GateName> pending() {
+        return decision.gates().stream().filter(gate -> !gate.isYes()).map(GateAnswer::gate).toList();
     }
 
     /** @param hasIncident false if the incident is only assumed, so that an operator cannot approve it */

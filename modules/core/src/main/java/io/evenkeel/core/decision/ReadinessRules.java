@@ -24,7 +24,12 @@ final class ReadinessRules {
         var failed = AssumedFailure.of(cluster, step.now(), step.policy(), step.now());
         var fault = Fault.opened(IncidentId.of(failed).toString(), Action.FAIL_OVER, active, service.id().value(),
                 step.now(), step.now(), failed.version());
-        var failover = new GateContext.Failover(state, step.policy(), fault, service, cluster.with(failed), step.now());
+        // A copy of the state is expensive, and changes the result only for a cluster that hangs.
+        var assumed = AssumedFailure.hangs(cluster)
+                ? AssumedFailure.beginIn(state, active, step.policy(), step.now())
+                : state;
+        var failover =
+                new GateContext.Failover(assumed, step.policy(), fault, service, cluster.with(failed), step.now());
         var planned = new GateContext.ManualSwitch(state, step.policy(), service, active, step.now());
         // A failover waits for a gate that will pass soon, whereas a switch is refused immediately.
         return new Readiness(blocks(Gates.answers(failover), GateAnswer::blocks),

@@ -4,7 +4,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.Quorum;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param region the Region that is assumed to be lost
  * @param lost the clusters of the service that are in that Region
  */
-public record RegionLoss(Service service, ClusterId active, List<Vantage> vantages, String region,
+public record RegionLoss(Service service, ClusterId active, List<Vantage> vantages, Quorum quorum, String region,
         List<ClusterId> lost) {
 
     public enum Outcome {
@@ -31,9 +31,9 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
     public record Verdict(Outcome outcome, String reason) {}
 
     /** Models the loss of the Region that the configuration names for the active cluster. */
-    public static RegionLoss ofActive(Service service, ClusterId active, List<Vantage> vantages) {
+    public static RegionLoss ofActive(Service service, ClusterId active, List<Vantage> vantages, Quorum quorum) {
         String region = Objects.requireNonNull(service.region(active));
-        return new RegionLoss(service, active, vantages, region,
+        return new RegionLoss(service, active, vantages, quorum, region,
                 Stream.of(service.primary(), service.standby())
                         .filter(cluster -> region.equals(service.region(cluster)))
                         .toList());
@@ -103,8 +103,8 @@ public record RegionLoss(Service service, ClusterId active, List<Vantage> vantag
      * UNKNOWN, so Evenkeel could not fail over.
      */
     public Optional<String> missingMajority() {
-        long remaining = remainingRegions().count();
-        int majority = HealthPolicy.majority(vantages.size());
+        int remaining = (int) remainingRegions().count();
+        int majority = quorum.majority(vantages.size(), remaining);
         return remaining >= majority || vantages.isEmpty()
                 ? Optional.empty()
                 : Optional.of("only " + remaining + " of " + vantages.size() + " vantage points are outside of "

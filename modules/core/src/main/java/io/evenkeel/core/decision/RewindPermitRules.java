@@ -12,8 +12,6 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.state.LastMove;
 import io.evenkeel.core.decision.state.WriteBlock;
 import io.evenkeel.core.health.event.ClusterState;
-import io.evenkeel.core.remedy.CommandLine;
-import io.evenkeel.core.remedy.Remedy;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -140,6 +138,7 @@ final class RewindPermitRules {
         return comparisons.about(service, move.to(), step.now()).wasCompleteUntilWritten();
     }
 
+    /** Suggests no command, because the report of the writer repeats this reason for a while after it has ended. */
     private @Nullable String findStop(GateContext.ManualSwitch move) {
         var service = move.service().id();
         String hold = findHold(move, move.from());
@@ -148,15 +147,13 @@ final class RewindPermitRules {
         }
         boolean isFenced = step.state().isFenced(service, move.from());
         if (!isFenced && step.state().writeBlocks().contains(WriteBlock.key(service, move.from()))) {
-            return "a switch has blocked the writes of " + move.from() + ". When all clients have moved: "
-                    + CommandLine.of(new Remedy.Unblock(service));
+            return "the rewind waits until the write block of a switch is removed from " + move.from();
         }
         if (step.state().cluster(move.from()).state() == ClusterState.FAILED) {
             return move.from() + " is FAILED";
         }
         if (isFenced) {
-            return move.from() + " is fenced until applications have stopped trying to write to it. To lift the fence "
-                    + "sooner: " + CommandLine.of(new Remedy.Unblock(service));
+            return move.from() + " is fenced until applications have stopped trying to write to it";
         }
         return null;
     }

@@ -207,7 +207,7 @@ final class ClusterRules {
                     ? new Vote(vantage.name(), vantage.zone(), Vote.State.SILENT, 0)
                     : tally.vote(vantage, policy, moment));
         }
-        return Ballot.of(votes);
+        return Ballot.of(votes, policy.quorum(), Vote::isCounted);
     }
 
     private Verdict verdict() {

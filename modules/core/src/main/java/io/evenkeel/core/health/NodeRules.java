@@ -130,7 +130,7 @@ public final class NodeRules {
                     ? new Vote(vantage.name(), vantage.zone(), Vote.State.SILENT, 0)
                     : new Vote(vantage.name(), vantage.zone(), tally.voteState(nodePolicy, moment), tally.streak()));
         }
-        return Ballot.of(votes);
+        return Ballot.of(votes, policy.quorum(), Vote::isCounted);
     }
 
     private NodeHealth withBallot(NodeHealth before) {

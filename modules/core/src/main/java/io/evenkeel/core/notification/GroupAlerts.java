@@ -2,6 +2,7 @@ package io.evenkeel.core.notification;
 
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Alert.Severity;
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.alert.Titles;
 import io.evenkeel.core.state.Table;
@@ -87,11 +88,15 @@ record GroupAlerts(AlertGroup group, List<Alert> active, List<Alert> resolved, L
                 || (alert.command() != null && !group.hasAdvised(alert));
     }
 
-    /** Returns whether all pages are resolved, but a less urgent alert has outlasted them by {@code groupWait}. */
+    /**
+     * Returns whether all pages are resolved, but a less urgent alert has outlasted them by {@code groupWait}. The
+     * alert about a service on its standby does not wait, because it never ends by itself.
+     */
     boolean hasOutlastedPages(Duration groupWait, Instant now) {
         var pages = resolved.stream().filter(alert -> group.hasPaged(alert.key())).toList();
+        boolean isLasting = active.stream().anyMatch(AlertName::isServiceUnprotected);
         return severity() != Severity.PAGE && !pages.isEmpty()
-                && pages.stream().noneMatch(page -> now.isBefore(page.at().plus(groupWait)));
+                && (isLasting || pages.stream().noneMatch(page -> now.isBefore(page.at().plus(groupWait))));
     }
 
     /**

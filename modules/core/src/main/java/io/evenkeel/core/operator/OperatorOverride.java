@@ -148,7 +148,7 @@ public sealed interface OperatorOverride extends OverrideRecord {
     /** Returns the hold that stops everything until the direction of replication is confirmed. */
     static OperatorOverride untilDirectionIsKnown(Instant now) {
         return new Hold(new Terms(OverrideKeys.DIRECTION_UNKNOWN_ID, Subject.everything(), Author.EVENKEEL,
-                "the data directory was empty, and the direction of replication is not confirmed yet", now,
+                "Evenkeel has started without its state, and the direction of replication is not confirmed yet", now,
                 Expiry.never()), false);
     }
 

@@ -23,17 +23,19 @@ record RegionOutlook(List<RegionLoss> losses) {
                         .decision()
                         .services()
                         .stream()
-                        .map(service -> lossOf(service, region, present.state(), loss)))
+                        .map(service -> lossOf(service, region, present, loss)))
                 .toList());
     }
 
-    private static RegionLoss lossOf(Service service, String region, DecisionState state, AssumedLoss loss) {
+    private static RegionLoss lossOf(Service service, String region, DecisionSnapshot present, AssumedLoss loss) {
+        var state = present.state();
         var active = state.activeOrPrimary(service);
         var lost = Stream.of(service.primary(), service.standby())
                 .filter(cluster -> Objects.equals(service.region(cluster), region)
                         || loss.takesAll(state.cluster(cluster)))
                 .toList();
-        return new RegionLoss(service, active, state.cluster(active).expectedVantages(), region, lost);
+        return new RegionLoss(service, active, state.cluster(active).expectedVantages(),
+                present.policies().decision().safety().quorum(), region, lost);
     }
 
     /** Returns whether Evenkeel itself is in the lost Region. No rule runs then, so there is nothing to simulate. */

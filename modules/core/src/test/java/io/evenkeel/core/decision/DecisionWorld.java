@@ -214,6 +214,13 @@ public final class DecisionWorld {
                 transition(id, from == null ? ClusterState.UNKNOWN : from, to, now, version++)));
     }
 
+    DecisionWorld cluster(ClusterId id, ClusterState to, ClusterCause cause, Instant firstFailure) {
+        var usual = transition(id, clusterStates.put(id, to), to, now, version++);
+        return apply(new DecisionInput.ClusterChanged(new ClusterTransition(id, usual.from(), to, cause, now,
+                usual.version(), usual.previousVersion(), firstFailure, usual.reason(), usual.voters(), usual.votes(),
+                usual.evidence(), usual.policyRevision(), null, null)));
+    }
+
     /** The cluster is DEGRADED only because some index lacks a primary shard. */
     DecisionWorld red(ClusterId id) {
         return degraded(id, ClusterCause.RED, null);

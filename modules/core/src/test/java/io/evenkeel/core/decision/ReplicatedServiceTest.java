@@ -13,14 +13,17 @@ import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationStep;
+import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.RewindPermit;
 import io.evenkeel.core.decision.event.RewindPermit.Mode;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.event.TrafficMove;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
+import io.evenkeel.core.facts.CopiedIndices;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexData;
 import io.evenkeel.core.facts.ReplicatedData;
@@ -29,6 +32,7 @@ import io.evenkeel.core.facts.ReplicatedData.Flaw;
 import io.evenkeel.core.facts.ReplicationReading;
 import io.evenkeel.core.facts.ReplicationReading.State;
 import io.evenkeel.core.facts.TrafficCheck;
+import io.evenkeel.core.health.event.ClusterCause;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.testing.SampleReadings;
@@ -171,7 +175,7 @@ class ReplicatedServiceTest {
         read(state, 16, new Flaw(Cause.FOREIGN_WRITES, "orders", 0, 500));
 
         assertThat(aliasOf(STANDBY)).isEqualTo(FallbackAlias.Wish.SET);
-        assertThat(status().readiness().allowsFailover()).isTrue();
+        assertThat(status().readiness().failover()).isEmpty();
         assertThat(status().readiness().refusesSwitch(GateName.CATCH_UP)).isTrue();
         assertFailsOver();
     }
@@ -204,6 +208,51 @@ class ReplicatedServiceTest {
                 .matches(blocked::differsOnlyInNumbers)
                 .matches(ready::hasSameRouting);
         assertThat(status().differsOnlyInNumbers(ready)).isFalse();
+    }
+
+    private void readStuckCopy(int lagSeconds) {
+        compare();
+        var asOf = world.now.minusSeconds(lagSeconds);
+        var indices = CopiedIndices.of(List.of(new CopiedIndices.Index("orders", 500, 40, asOf, null)));
+        read(STANDBY, State.COPYING, new ReplicatedData(world.now,
+                List.of(ReplicatedData.Lag.completeAsOf("orders", asOf)), List.of(), null, null, indices, List.of()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "130, false"})
+    void whileThePrimaryHangsThePredictionIsTheVerdictThatItsFailoverGets(int lagBefore, boolean moves) {
+        readStuckCopy(lagBefore);
+        var firstFailure = world.now;
+        world.later(40).cluster(PRIMARY, ClusterState.OVERLOADED, ClusterCause.UNANSWERED, firstFailure);
+        readStandbyAlone();
+
+        var predicted = FailoverCheck.of(world.state, world.policy, SEARCH, world.now);
+        assertThat(predicted.obstacles().stream().noneMatch(GateAnswer::blocks)).isEqualTo(moves);
+        assertThat(status().readiness().findObstacle().isEmpty()).isEqualTo(moves);
+        world.later(10).cluster(PRIMARY, ClusterState.FAILED, ClusterCause.NONE, firstFailure).later(50);
+        assertThat(world.requested().isEmpty()).isNotEqualTo(moves);
+    }
+
+    @Test
+    void theKnownNumberOfMissingWritesIsNamedBeforeAndAfterTheMove() {
+        String missing = "standby lacks at least 40 writes, in orders";
+        readStuckCopy(8);
+
+        assertThat(catchUpAfterDeathOf(PRIMARY).detail()).contains(missing);
+        var data = world.state.comparisons().about(SEARCH, STANDBY, world.now);
+        assertThat(data.describeLoss(Strictness.LEAVE_FAILED).getFirst()).startsWith(missing);
+        world.answer(ActionOutcome.Status.SUCCEEDED);
+        assertThat(status().active()).isEqualTo(STANDBY);
+        assertThat(data.describeCompleteness()).get().asString().startsWith(missing);
+    }
+
+    @Test
+    void aRequiredApprovalIsNoObstacle() {
+        var approval = new Readiness.Block(GateName.APPROVAL, "a person must approve it");
+        var witness = new Readiness.Block(GateName.WITNESS, "seen from one Region");
+
+        assertThat(new Readiness(List.of(witness, approval), List.of()).findObstacle()).isEmpty();
+        assertThat(new Readiness(List.of(witness), List.of()).findObstacle()).contains(witness);
     }
 
     @Test
@@ -411,7 +460,9 @@ class ReplicatedServiceTest {
     void afterAPlannedSwitchTheCopyingBackWaitsForTheUnblock() {
         switchToTheStandby();
 
-        assertPermit(Mode.STOPPED, "evenkeel switch search --unblock");
+        assertPermit(Mode.STOPPED, "the write block of a switch");
+        assertThat(status().rewind().reason()).as("the writer repeats it after the block has ended")
+                .doesNotContain("--unblock");
     }
 
     /** The rewind would take the foreign deletes for deletes of the application, and repeat them in the primary. */

@@ -99,6 +99,18 @@ class NotificationRulesTest {
     }
 
     @Test
+    void theEndOfAnOutageIsSentAtOnceIfTheServiceStaysOnItsStandby() {
+        world.fires(AlertName.CLUSTER_FAILED, "primary", Severity.PAGE);
+        world.fires(AlertName.SERVICE_UNPROTECTED, "primary/shop", Severity.WARN);
+        world.pass(Duration.ofSeconds(40));
+        world.ends("primary");
+        world.pass(Duration.ofSeconds(2));
+
+        assertThat(world.sent.getLast()).returns(Severity.WARN, Notification::severity)
+                .returns(1, Notification::resolved);
+    }
+
+    @Test
     void theEndOfAPageIsSentAlsoIfAWarningRemains() {
         world.fires(AlertName.NODE_DOWN, "primary/d1", Severity.WARN);
         world.pass(Duration.ofSeconds(12));

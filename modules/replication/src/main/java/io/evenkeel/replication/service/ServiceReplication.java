@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,7 @@ public final class ServiceReplication implements AutoCloseable {
     private final InstantSource clock = InstantSource.system();
     private final TopicReader states;
     private final Ownership ownership;
+    private final BooleanSupplier isAllowed;
     private final List<RestartingWorker> reopenings;
     private final Thread thread;
 
@@ -70,9 +72,11 @@ public final class ServiceReplication implements AutoCloseable {
      * Starts the background threads immediately. The topic {@code service-states} must exist.
      *
      * @param quiet how long a cluster must have received no writes before it is rewound
+     * @param isAllowed while it is false, no cluster is changed
      */
     public ServiceReplication(ReplicatedService service, Ownership ownership, KafkaSettings kafka, Topics topics,
-            EventSerdes serdes, Duration quiet) {
+            EventSerdes serdes, Duration quiet, BooleanSupplier isAllowed) {
+        this.isAllowed = isAllowed;
         this.service = service;
         this.quiet = quiet;
         this.ownership = ownership;
@@ -102,8 +106,12 @@ public final class ServiceReplication implements AutoCloseable {
                         .log("replication has found an index that was left closed or blocked"));
         // Unless DECISION currently permits closing a copy in this cluster, a failover may be waiting for it, so reopen
         // without delay.
-        var worker = RestartingWorker.repeating("reopening-" + service.id() + "-" + cluster, CopyReopener.INTERVAL,
-                () -> reopening.tryToFinishAbandoned(!mayCloseCopiesIn(cluster)));
+        var worker =
+                RestartingWorker.repeating("reopening-" + service.id() + "-" + cluster, CopyReopener.INTERVAL, () -> {
+                    if (isAllowed.getAsBoolean()) {
+                        reopening.tryToFinishAbandoned(!mayCloseCopiesIn(cluster));
+                    }
+                });
         worker.start();
         return worker;
     }
@@ -174,7 +182,8 @@ public final class ServiceReplication implements AutoCloseable {
 
     private void advance() throws InterruptedException {
         var seen = newest;
-        if (ownership.owns(service.id()) && seen != null && service.service().uses(seen.status().active())) {
+        if (isAllowed.getAsBoolean() && ownership.owns(service.id()) && seen != null
+                && service.service().uses(seen.status().active())) {
             turnTo(seen.status());
         } else {
             turnTo(null);

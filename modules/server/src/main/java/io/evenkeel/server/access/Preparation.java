@@ -104,7 +104,8 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
         for (var step : steps) {
             try {
                 out.accept(isGone
-                        ? step.toItem(cluster, PreparationResult.SKIPPED, List.of("the cluster does not respond"))
+                        ? step.toItem(cluster, PreparationResult.SKIPPED,
+                                List.of("the cluster does not respond, so the rest is skipped too"))
                         : run(step, cluster, session));
             } catch (ClusterException failed) {
                 isGone = failed.getCause() instanceof IOException;
@@ -116,7 +117,7 @@ public record Preparation(EvenkeelConfig config, List<Cluster> clusters, List<St
     private static Item run(Step step, Cluster cluster, Session session) throws ClusterException {
         if (!step.kind().equals("index") && session.security().isEmpty()) {
             return step.toItem(cluster, PreparationResult.SKIPPED,
-                    List.of("the cluster has no API for users and roles"));
+                    List.of("the cluster has no API for users and roles, so all of them are skipped"));
         }
         try {
             var outcome = step.action().run(session);

@@ -23,7 +23,7 @@ public final class ConfigFile {
      */
     public static EvenkeelConfig read(Path file) {
         var config = read(file, ConfigFile::variable);
-        return config.standalone()
+        return config.embedded()
                 .map(Standalone::accessFile)
                 .flatMap(LocalAccess::read)
                 .map(config::with)

@@ -6,10 +6,10 @@ import io.evenkeel.core.cluster.AwsPlace;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
-import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.core.time.Durations;
@@ -75,11 +75,12 @@ final class ConfigReader {
     EvenkeelConfig read(Section root) {
         var standalone = Standalone.read(root);
         var kafkaSection = root.section("kafka");
-        var kafka = standalone.map(Standalone::kafka).orElseGet(() -> kafka(kafkaSection));
-        var registry = standalone.map(Standalone::registry)
+        var embedded = standalone.filter(Standalone::isEmbedded);
+        var kafka = embedded.map(Standalone::kafka).orElseGet(() -> kafka(kafkaSection));
+        var registry = embedded.map(Standalone::registry)
                 .orElseGet(() -> registry(root.section("schemaRegistry"), kafka.stateDirectory()));
-        var signingKeys = SigningKeys.read(kafkaSection, root.sections("vantages"));
-        var vantages = standalone.map(own -> List.of(own.vantage())).orElseGet(() -> vantages(root));
+        var vantages = VantagesReader.read(root, standalone);
+        var signingKeys = SigningKeys.read(kafkaSection, VantagesReader.sectionsByName(root, standalone));
         var users = new DefaultUsers(root.optionalDirectory("passwordDirectory"));
         var decisionSection = root.section("decision");
         var replaceAfter = decisionSection.duration("replaceAfter", DecisionPolicy.REPLACE_AFTER, Duration.ZERO, DAY);
@@ -87,20 +88,21 @@ final class ConfigReader {
         var clusterSections = root.sections("clusters");
         var clusters = clusters(root, users);
         var discoveryInterval = root.duration("discoveryInterval", Duration.ofSeconds(10), SECOND, HOUR);
-        String pipelineRegion = standalone.isPresent()
-                ? regionOfHost(root, standalone.get(), clusters)
-                : DnsReader.region(kafkaSection, null);
+        String pipelineRegion =
+                DnsReader.region(kafkaSection, standalone.map(own -> regionOfHost(root, own, clusters)).orElse(null));
         var services = new ArrayList<Service>();
-        var indices = new IndicesReader(new Topics(kafka.topicPrefix()), standalone.isPresent());
+        var indices = new IndicesReader(new Topics(kafka.topicPrefix()), embedded.isPresent());
         for (var section : root.sections("services")) {
             services.add(service(section, clusters, pipelineRegion, indices));
             DnsReader.checkOwnSwitch(section, services.getLast(), services.subList(0, services.size() - 1));
             failovers.read(services.getLast().id(), section);
         }
-        var health = health(clusterSections, clusters, services, replaceAfter, failovers);
         var writes = WritesReader.read(root.section("writer"), indices.finish(services), indices.keepDeleted(),
                 indices.keepVersions(), clusters, users);
-        var decision = decision(decisionSection, replaceAfter, services, writes, failovers, standalone.isPresent());
+        var safety = new SafetyReader(decisionSection).read(standalone.isPresent(), vantages.size());
+        var decision = decision(decisionSection, replaceAfter, services, writes, failovers, safety);
+        var health = health(clusterSections, clusters, services, replaceAfter, failovers);
+        health.replaceAll((_, policy) -> policy.with(safety.quorum()));
         var actions = actions(root.section("actions"));
         var alertsReader = new AlertsReader(decision.services(), kafka.topicPrefix());
         var alerts = root.has("alerts") ? alertsReader.read(root.section("alerts")) : alertsReader.none();
@@ -114,14 +116,6 @@ final class ConfigReader {
                 PolicyJson.revised(new PolicySet(HealthPolicy.defaults(PolicySet.NO_REVISION), health, decision));
         return new EvenkeelConfig(kafka, registry, vantages, clusters, discoveryInterval, services, policies, actions,
                 alerts, agent, metrics, api, writes, drills, signingKeys, standalone);
-    }
-
-    private static List<Vantage> vantages(Section root) {
-        var vantages = root.sections("vantages").stream().map(ConfigReader::vantage).toList();
-        if (vantages.isEmpty()) {
-            root.reportError("vantages", "must list at least one vantage with name and zone");
-        }
-        return vantages;
     }
 
     private static List<Cluster> clusters(Section root, DefaultUsers users) {
@@ -198,21 +192,11 @@ final class ConfigReader {
         return new Registry(Map.copyOf(settings));
     }
 
-    private static Vantage vantage(Section section) {
-        return new Vantage(name(section, "name"), name(section, "zone"));
-    }
-
-    private static String name(Section section, String key) {
-        String text = section.text(key);
-        return checked(section, key, text, value -> new Vantage(value, "z").name(), "missing");
-    }
-
     /**
      * Converts the text to a validated type, such as {@link ClusterId}. If the constructor rejects the text, it reports
      * a configuration error and returns the default.
      */
-    private static <T> T checked(Section section, String key, String text, Function<String, T> constructor,
-            T defaultValue) {
+    static <T> T checked(Section section, String key, String text, Function<String, T> constructor, T defaultValue) {
         try {
             return constructor.apply(text);
         } catch (IllegalArgumentException refused) {
@@ -407,7 +391,7 @@ final class ConfigReader {
     }
 
     private static DecisionPolicy decision(Section section, Duration replaceAfter, List<Service> services,
-            Writes writes, FailoverReader failovers, boolean isStandalone) {
+            Writes writes, FailoverReader failovers, SafetyPolicy safety) {
         return new DecisionPolicy(PolicySet.NO_REVISION, section.flag("armed", false), replaceAfter,
                 section.duration("standbyHealthyFor", Duration.ofSeconds(60), Duration.ZERO, DAY),
                 section.duration("failOverCoolDown", Duration.ofMinutes(30), Duration.ZERO, Duration.ofDays(7)),
@@ -418,7 +402,7 @@ final class ConfigReader {
                         .map(service -> service.policy().with(writes.queuesOf(service.id())))
                         .map(failovers::applyTo)
                         .toList(),
-                new SafetyReader(section).read(isStandalone));
+                safety);
     }
 
     private static Actions actions(Section section) {

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * installation use the same format. docs/reference/configuration.md describes the keys.
  *
  * @param policies the thresholds and other parameters of the rules, which are published to the {@code policies} topic
- * @param standalone empty for a distributed installation, which has its own Kafka
+ * @param standalone empty for a distributed installation
  */
 public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vantages, List<Cluster> clusters,
         Duration discoveryInterval, List<Service> services, PolicySet policies, Actions actions, Alerts alerts,
@@ -56,9 +56,14 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
                         clusters.stream().collect(Collectors.toMap(Cluster::id, each -> each.clientUrl().toString())));
     }
 
+    /** Returns the {@code standalone} section if the process runs its own broker and registry. */
+    public Optional<Standalone> embedded() {
+        return standalone.filter(Standalone::isEmbedded);
+    }
+
     /** Returns a copy of this standalone configuration that points to the running embedded broker and registry. */
     public EvenkeelConfig with(LocalAccess access) {
-        var own = standalone.map(found -> new Standalone(found.directory(), found.zone(), access)).orElseThrow();
+        var own = embedded().map(found -> new Standalone(found.directory(), found.zone(), true, access)).orElseThrow();
         return new EvenkeelConfig(own.kafka(), own.registry(), vantages, clusters, discoveryInterval, services,
                 policies, actions, alerts, agent, metrics, api, writes, drills, signingKeys, Optional.of(own));
     }
@@ -76,13 +81,13 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
 
     /**
      * Returns the message for a failed read from Kafka, if its advice depends on the kind of installation. The operator
-     * of a standalone process has no Kafka settings to correct.
+     * of an embedded broker has no Kafka settings to correct.
      */
     public Optional<String> explain(Throwable failure) {
         // Other exceptions that wrap a timeout say whether a change was stored, which must not be lost.
         boolean isRead = failure instanceof ReadFailedException || failure instanceof KafkaException;
-        if (standalone.isPresent()) {
-            return standalone.filter(_ -> isRead).map(Standalone::explainFailedRead);
+        if (embedded().isPresent()) {
+            return embedded().filter(_ -> isRead).map(Standalone::explainFailedRead);
         }
         return KafkaFailures.isTimeout(failure) && isRead
                 ? Optional.of(KafkaFailures.text(failure) + ". Check kafka.bootstrapServers and security.protocol")

@@ -36,7 +36,7 @@ final class IndicesReader {
     private static final Duration MAX_RETENTION = Duration.ofDays(28);
 
     private final Topics topics;
-    private final boolean isStandalone;
+    private final boolean hasEmbeddedBroker;
     private final Map<Section, QueuedIndex> queues = new LinkedHashMap<>();
     private final Map<Section, Replicated> replicated = new LinkedHashMap<>();
     private final Set<String> copies = new HashSet<>();
@@ -45,9 +45,9 @@ final class IndicesReader {
 
     private record Replicated(DirectIndex index, ServiceId service, List<ClusterId> clusters) {}
 
-    IndicesReader(Topics topics, boolean isStandalone) {
+    IndicesReader(Topics topics, boolean hasEmbeddedBroker) {
         this.topics = topics;
-        this.isStandalone = isStandalone;
+        this.hasEmbeddedBroker = hasEmbeddedBroker;
     }
 
     /**
@@ -201,11 +201,11 @@ final class IndicesReader {
     }
 
     private QueuedIndex queuedIndex(Section entry, ServiceId service, ClusterId primary, ClusterId standby) {
-        if (isStandalone) {
+        if (hasEmbeddedBroker) {
             entry.reportError("syncedBy",
                     "must not be queue without your own Kafka. Applications cannot reach the embedded"
                             + " broker, and its one disk would have the only copy of their writes. Use syncedBy: replication,"
-                            + " or add kafka, schemaRegistry and vantages");
+                            + " or add kafka and schemaRegistry beside a standalone section");
         }
         String name = entry.text("name");
         if (!QueuedIndex.NAME.matcher(name).matches()) {

@@ -3,11 +3,13 @@ package io.evenkeel.server.config;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.decision.policy.FactUse;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
+import io.evenkeel.core.health.policy.Quorum;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Reads the keys of {@code decision} that limit actions. */
@@ -26,16 +28,17 @@ final class SafetyReader {
     /**
      * Reads the safety limits of actions, and which actions require approval.
      *
-     * @param hasOneObserver true if there is only one vantage point. It cannot distinguish a dead cluster from a
-     *     failure of its own network, so all actions then require approval by default
+     * @param isStandalone one host cannot distinguish a dead cluster from a failure of its own network, so all actions
+     *     then require approval by default. An outside agent that falls silent must not block an approved failover
      */
-    SafetyPolicy read(boolean hasOneObserver) {
-        var approval = hasOneObserver && !section.has("approval") ? EnumSet.allOf(Action.class) : approval();
+    SafetyPolicy read(boolean isStandalone, int vantages) {
+        var approval = isStandalone && !section.has("approval") ? EnumSet.allOf(Action.class) : approval();
+        boolean skipsSilent = isStandalone && vantages > 1 && approval.contains(Action.FAIL_OVER);
         return new SafetyPolicy(limits(section.section("limits")), storm(section.section("storm")),
                 circuitBreaker(section.section("circuitBreaker")), facts(section.section("facts")),
                 section.duration("replaceCoolDown", usual.replaceCoolDown(), Duration.ZERO, Duration.ofDays(7)),
                 section.duration("rebuildWithin", usual.rebuildWithin(), Duration.ZERO, Duration.ofDays(1)),
-                usual.approval()).withApproval(approval);
+                new TreeSet<>(approval), skipsSilent ? Quorum.REPORTING : Quorum.CONFIGURED);
     }
 
     private SafetyPolicy.Limits limits(Section limits) {

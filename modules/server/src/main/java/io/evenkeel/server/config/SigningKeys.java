@@ -21,14 +21,14 @@ public record SigningKeys(Optional<Secret> run, Map<String, Secret> vantages) {
 
     private static final String KEY = "signingKey";
 
-    static SigningKeys read(Section kafka, List<Section> vantageSections) {
+    static SigningKeys read(Section kafka, Map<String, Section> vantageSections) {
         var secrets = new SecretReader();
-        boolean signed = kafka.has(KEY) || vantageSections.stream().anyMatch(section -> section.has(KEY));
+        boolean signed = kafka.has(KEY) || vantageSections.values().stream().anyMatch(section -> section.has(KEY));
         if (!signed) {
             return new SigningKeys(Optional.empty(), Map.of());
         }
         var vantages = new LinkedHashMap<String, Secret>();
-        vantageSections.forEach(section -> vantages.put(section.text("name", ""), secrets.required(section, KEY)));
+        vantageSections.forEach((name, section) -> vantages.put(name, secrets.required(section, KEY)));
         return new SigningKeys(Optional.of(secrets.required(kafka, KEY)), vantages);
     }
 

@@ -17,42 +17,39 @@ import org.jspecify.annotations.Nullable;
  * is a standalone configuration, whether or not it has this section.
  *
  * @param directory the data directory
- * @param zone the Availability Zone of the host, or {@link #HOST} if it is not set
- * @param access null if the process is not running, or if this account may not read its {@link #accessFile}
+ * @param zone the Availability Zone of the host, or {@link Vantage#THIS_HOST} if it is not set
+ * @param isEmbedded whether the process runs its own broker and registry, because the file names none
+ * @param access to the embedded servers; null if they do not run, or if this account may not read {@link #accessFile}
  */
-public record Standalone(Path directory, String zone, @Nullable LocalAccess access) {
-
-    /** The name of the only vantage point. */
-    public static final String HOST = "this-host";
+public record Standalone(Path directory, String zone, boolean isEmbedded, @Nullable LocalAccess access) {
 
     /** The default data directory. The systemd unit and the container image give the service access to its parent. */
     private static final Path DIRECTORY = Path.of("/var/lib/evenkeel/standalone");
-    private static final List<String> DISTRIBUTED_KEYS = List.of("kafka", "schemaRegistry", "vantages");
+    private static final List<String> KAFKA_KEYS = List.of("kafka", "schemaRegistry", "vantages");
 
     /** Reads the section. Returns empty for the configuration of a distributed installation. */
     static Optional<Standalone> read(Section root) {
-        if (DISTRIBUTED_KEYS.stream().anyMatch(root::has)) {
-            if (root.has("standalone")) {
-                root.reportError("standalone",
-                        "applies only without kafka, schemaRegistry and vantages. Remove either");
-            }
+        boolean isEmbedded = KAFKA_KEYS.stream().noneMatch(root::has);
+        if (!isEmbedded && !root.has("standalone")) {
             return Optional.empty();
         }
         var section = root.section("standalone");
-        String zone = section.parsed("zone", HOST, "must be an Availability Zone, such as us-west-2a",
+        String zone = section.parsed("zone", Vantage.THIS_HOST, "must be an Availability Zone, such as us-west-2a",
                 text -> Optional.of(text)
                         .filter(_ -> Regions.isRegion(Regions.ofZone(text)) && text.matches("[\\w-]+")));
-        return Optional.of(new Standalone(section.optionalDirectory("directory").orElse(DIRECTORY), zone, null));
+        var directory = section.optionalDirectory("directory").orElse(DIRECTORY);
+        return Optional.of(new Standalone(directory, zone, isEmbedded, null));
     }
 
+    /** Returns the vantage point of the process itself. */
     public Vantage vantage() {
-        return new Vantage(HOST, zone);
+        return new Vantage(Vantage.THIS_HOST, zone);
     }
 
     /** Returns the Region of the host, or null if the zone is not set. */
     @Nullable
     String region() {
-        return zone.equals(HOST) ? null : Regions.ofZone(zone);
+        return zone.equals(Vantage.THIS_HOST) ? null : Regions.ofZone(zone);
     }
 
     /** Returns the file in which the process stores its addresses and password for commands to read. */
@@ -81,7 +78,7 @@ public record Standalone(Path directory, String zone, @Nullable LocalAccess acce
 
     /** Returns why a command cannot reach the process and what to do about it, or empty if it can. */
     public Optional<String> findUnreachableReason() {
-        if (access != null) {
+        if (access != null || !isEmbedded) {
             return Optional.empty();
         }
         boolean isForbidden = !Files.notExists(accessFile()) && !Files.isReadable(accessFile());

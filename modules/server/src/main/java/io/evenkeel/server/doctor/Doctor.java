@@ -70,15 +70,15 @@ public record Doctor(EvenkeelConfig config, boolean isBeforeStart, Duration time
         boolean hasKafka =
                 config.standalone().map(own -> new StandaloneChecks(config, own).canCheckPipeline()).orElse(true);
         config.standalone()
-                .ifPresentOrElse(
-                        own -> groups.put("standalone", () -> new StandaloneChecks(config, own).check(isBeforeStart)),
-                        () -> {
-                            groups.put("authentication", () -> List.of(KafkaAuthentication.check(config,
-                                    () -> !isBeforeStart && KafkaAuthentication.readIsArmed(kafka))));
-                            groups.put("signatures", platform::signatures);
-                            groups.put(KAFKA, platform::brokers);
-                            groups.put("schema registry", platform::registry);
-                        });
+                .ifPresent(
+                        own -> groups.put("standalone", () -> new StandaloneChecks(config, own).check(isBeforeStart)));
+        if (config.embedded().isEmpty()) {
+            groups.put("authentication", () -> List.of(
+                    KafkaAuthentication.check(config, () -> !isBeforeStart && KafkaAuthentication.readIsArmed(kafka))));
+            groups.put("signatures", platform::signatures);
+            groups.put(KAFKA, platform::brokers);
+            groups.put("schema registry", platform::registry);
+        }
         boolean checksProcesses = !isBeforeStart && hasKafka;
         if (checksProcesses) {
             groups.put("pipeline", () -> pipeline.pipeline(InstantSource.system()));

@@ -108,7 +108,8 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaAccess kafka) {
                 ? Finding.of(SecretCheck.ofSigningKeys(config))
                 : List.of(Finding.warning(
                         "votes are not protected: one agent can vote as every vantage, and so cause a failover",
-                        "set kafka.signingKey, and a signingKey for each of the vantages"));
+                        "set kafka.signingKey, " + (config.standalone().isPresent() ? "standalone.signingKey, " : "")
+                                + "and a signingKey for each of the vantages"));
     }
 
     List<Finding> registry() {
@@ -120,7 +121,8 @@ record KafkaChecks(EvenkeelConfig config, Topics topics, KafkaAccess kafka) {
                     "correct 'schemaRegistry' in the configuration"));
         } catch (SerializationException missing) {
             return List.of(Finding.failed(String.valueOf(missing.getMessage()),
-                    "start one 'evenkeel run' with schemaRegistry.autoRegister: true"));
+                    "start " + (config.standalone().isPresent() ? "'evenkeel standalone'" : "one 'evenkeel run'")
+                            + " with schemaRegistry.autoRegister: true"));
         }
     }
 }

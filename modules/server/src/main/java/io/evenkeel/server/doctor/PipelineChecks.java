@@ -1,7 +1,6 @@
 package io.evenkeel.server.doctor;
 
 import io.evenkeel.admin.FleetView;
-import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Delivery;
 import io.evenkeel.core.cluster.NodeTarget;
@@ -9,6 +8,7 @@ import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.FailoverCheck;
 import io.evenkeel.core.health.event.HealthProgress;
+import io.evenkeel.core.health.policy.Quorum;
 import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -144,7 +144,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
 
     /**
      * Returns a finding for every reason why the service could not fail over, so that the operator does not discover
-     * them one fix at a time. Dry run and approval are only warnings, because they are deliberate.
+     * them one fix at a time. A dry run is only a warning, and an approval is no obstacle, because both are deliberate.
      */
     private static List<Finding> failover(FailoverCheck check) {
         String service = check.service().id().value();
@@ -153,11 +153,9 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         }
         String no = service + " could not fail over now: ";
         String fix = CommandLine.of(new Remedy.CheckFailover(new ServiceId(service)));
-        var gates = check.decision()
-                .gates()
+        var gates = check.obstacles()
                 .stream()
-                .filter(gate -> !gate.isYes())
-                .map(gate -> new Finding(isDeliberate(gate.gate()) ? Finding.Level.WARNING : Finding.Level.FAILED,
+                .map(gate -> new Finding(gate.gate().isDryRun() ? Finding.Level.WARNING : Finding.Level.FAILED,
                         no + gate.gate() + ": " + gate.detail(),
                         gate.blocks()
                                 ? fix
@@ -165,10 +163,6 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
                                         + "Check again with: " + fix));
         var all = Stream.concat(check.problems().stream().map(text -> Finding.failed(no + text, fix)), gates).toList();
         return all.isEmpty() && !check.isYes() ? List.of(Finding.failed(no + check.decision().reason(), fix)) : all;
-    }
-
-    private static boolean isDeliberate(GateName gate) {
-        return gate.isDryRun() || gate == GateName.APPROVAL;
     }
 
     /** Finds the clusters whose facts no agent reads, as happens if only programs of other teams probe them. */
@@ -280,14 +274,7 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
         var findings = new ArrayList<Finding>();
         try (var admin = kafka.openAdmin()) {
             for (var vantage : config.vantages()) {
-                boolean silent = members(admin, topics.agentGroup(vantage.name())).isEmpty();
-                findings.add(Finding.failed(
-                        config.standalone().isPresent()
-                                ? "the probes are not running"
-                                : "no agent of vantage " + vantage.name() + " is running",
-                        orRestart("in zone " + vantage.zone() + ": "
-                                + CommandLine.of(new Remedy.StartAgent(vantage.name()))))
-                        .when(silent));
+                findings.add(notRunning(vantage).when(members(admin, topics.agentGroup(vantage.name())).isEmpty()));
             }
         }
         long zones = config.vantages().stream().map(Vantage::zone).distinct().count();
@@ -296,6 +283,16 @@ public record PipelineChecks(EvenkeelConfig config, Topics topics, KafkaAccess k
                         "use three vantages in three zones")
                 .when(zones < 3 && config.standalone().isEmpty()));
         return findings;
+    }
+
+    private Finding notRunning(Vantage vantage) {
+        if (config.standalone().filter(own -> own.vantage().equals(vantage)).isPresent()) {
+            return Finding.failed("the probes are not running", orRestart(START));
+        }
+        boolean isNeeded = config.policies().decision().safety().quorum() == Quorum.CONFIGURED;
+        return new Finding(isNeeded ? Finding.Level.FAILED : Finding.Level.WARNING,
+                "no agent of vantage " + vantage.name() + " is running",
+                "in zone " + vantage.zone() + ": " + CommandLine.of(new Remedy.StartAgent(vantage.name())));
     }
 
     static Collection<MemberDescription> members(Admin admin, String group)

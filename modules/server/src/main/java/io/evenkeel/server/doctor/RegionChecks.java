@@ -40,7 +40,8 @@ record RegionChecks(EvenkeelConfig config) {
                     service.id() + ": set " + (config.standalone().isPresent() ? "standalone.zone" : "kafka.region")
                             + ", and aws.region of each cluster in another Region");
         }
-        var loss = RegionLoss.ofActive(service, service.primary(), config.vantages());
+        var loss = RegionLoss.ofActive(service, service.primary(), config.vantages(),
+                config.policies().decision().safety().quorum());
         var verdict = loss.verdict();
         String text = service.id() + " without " + loss.region() + ": " + verdict.reason();
         if (!placement.spansRegions()) {

@@ -52,7 +52,7 @@ record StandaloneChecks(EvenkeelConfig config, Standalone standalone) {
         return Finding
                 .warning("only " + free / MIB + " MiB are free for " + standalone.directory(),
                         "free some space. Evenkeel stops when the disk is full")
-                .when(free < ADVISED_FREE_BYTES);
+                .when(standalone.isEmbedded() && free < ADVISED_FREE_BYTES);
     }
 
     /**

@@ -20,8 +20,11 @@ public final class AgentSetup {
     private AgentSetup() {}
 
     public static AgentSettings agent(EvenkeelConfig read, Vantage own, @Nullable HealthEndpointSettings endpoint) {
-        return new AgentSettings(own, own.name() + "/" + ProcessHandle.current().pid(), clusters(read), endpoint,
-                read.agent().references());
+        // Only a standalone process itself compares the data. The last comparison of an outside agent that has fallen
+        // silent would count against a failover for minutes.
+        boolean compares = read.standalone().map(process -> process.vantage().equals(own)).orElse(true);
+        return new AgentSettings(own, own.name() + "/" + ProcessHandle.current().pid(), clusters(read, compares),
+                endpoint, read.agent().references());
     }
 
     /**
@@ -38,15 +41,19 @@ public final class AgentSetup {
     }
 
     public static List<ClusterSettings> clusters(EvenkeelConfig read) {
-        return read.clusters().stream().map(cluster -> cluster(cluster, read)).toList();
+        return clusters(read, true);
     }
 
-    private static ClusterSettings cluster(EvenkeelConfig.Cluster cluster, EvenkeelConfig read) {
+    private static List<ClusterSettings> clusters(EvenkeelConfig read, boolean compares) {
+        return read.clusters().stream().map(cluster -> cluster(cluster, read, compares)).toList();
+    }
+
+    private static ClusterSettings cluster(EvenkeelConfig.Cluster cluster, EvenkeelConfig read, boolean compares) {
         var services = read.policies()
                 .decision()
                 .services()
                 .stream()
-                .filter(service -> service.primary().equals(cluster.id()))
+                .filter(service -> compares && service.primary().equals(cluster.id()))
                 .toList();
 
         return new ClusterSettings(cluster.id(), cluster.clusterName(), discovery(cluster), cluster.canaryIndex(),

@@ -42,7 +42,7 @@ final class ApplicationStarter implements AutoCloseable {
         this.session = session;
         this.readiness = readiness;
         isStarting = () -> start != null && start.isStarting();
-        boolean isStandalone = config.standalone().isPresent();
+        boolean isEmbedded = config.embedded().isPresent();
         topics = new Topics(config.kafka().topicPrefix());
         kafka = new TopicWatch(new KafkaSettings(config.kafka().clientSettings()), "evenkeel-starter");
 
@@ -52,10 +52,10 @@ final class ApplicationStarter implements AutoCloseable {
             }
             var _ = publisher.send(topics.problems(), problem);
         }, DirectPager.of(config, file), readiness, exit,
-                stall -> isStandalone ? RunProblems.forStandalone(stall, Host.name()) : stall);
-        // In a standalone process, no other publisher exists, so an open transaction belongs to the slow start.
+                stall -> isEmbedded ? RunProblems.forStandalone(stall, Host.name()) : stall);
+        // An embedded broker has no other publisher, so an open transaction belongs to the slow start.
         watch.add(OpenTransactions.on(topics, kafka), StallWatch.TRANSACTION_LIMIT,
-                () -> isStandalone && isStarting.getAsBoolean());
+                () -> isEmbedded && isStarting.getAsBoolean());
         watch.start();
     }
 

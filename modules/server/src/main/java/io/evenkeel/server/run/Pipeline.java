@@ -155,14 +155,20 @@ public final class Pipeline implements AutoCloseable {
             BooleanSupplier isOutdated) throws InterruptedException {
         while (true) {
             try (var pipeline = new Pipeline(config, file, signal, start, isOutdated)) {
-                // The reasons name settings of Kafka, which a standalone process does not have.
+                // The reasons name settings of Kafka, which a file for an embedded broker does not have.
                 start.awaitOwnParts(() -> pipeline.readiness.findStartWait()
-                        .map(reason -> config.standalone().isPresent() ? "The pipeline is starting" : reason));
+                        .map(reason -> config.embedded().isPresent() ? "The pipeline is starting" : reason));
                 pipeline.start();
                 while (!pipeline.mustRestart()) {
                     if (signal.await(Duration.ofSeconds(1))) {
                         return pipeline.exitCode();
                     }
+                }
+                if (config.standalone().isPresent()) {
+                    // Only a new process checks the direction of replication before it continues.
+                    LOG.error("topics or schemas were replaced, so the standalone process must start again");
+                    signal.raiseAfterFailure();
+                    return signal.exitCode();
                 }
             }
         }
@@ -383,7 +389,7 @@ public final class Pipeline implements AutoCloseable {
     private StreamsRunner runner(Application application, ApplicationStarter starter, PeriodicChecks topicCheck) {
         var settings = new StreamsSettings(topics.prefix() + application.name(), streamsDirectory().toString(),
                 config.kafka().replicationFactor(), config.kafka().clientSettings(), topics.deadLetters(), meters);
-        if (config.standalone().isPresent()) {
+        if (config.embedded().isPresent()) {
             settings = settings.withFewRequests(application.standaloneCommitInterval());
         }
         var runner = new StreamsRunner(application.topology(), settings, error -> {

@@ -97,7 +97,7 @@ public final class StartWatch implements AutoCloseable {
     }
 
     /** Sets the condition that the components of this process have started. */
-    void awaitOwnParts(Supplier<Optional<String>> waitsFor) {
+    public void awaitOwnParts(Supplier<Optional<String>> waitsFor) {
         ownParts = waitsFor;
     }
 

@@ -6,7 +6,6 @@ import io.evenkeel.server.process.EmbeddedServers;
 import java.io.IOException;
 import java.net.BindException;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
@@ -212,22 +212,19 @@ final class DataDirectory implements AutoCloseable {
         write(path.resolve(INITIALIZED), String.join("\n", parts) + "\n");
     }
 
-    OwnGeneration readGeneration() {
-        try {
-            return OwnGeneration.parse(Files.readString(path.resolve(GENERATION), StandardCharsets.ISO_8859_1));
-        } catch (NoSuchFileException _) {
-            return OwnGeneration.UNKNOWN;
-        } catch (IOException failed) {
-            throw explain(failed.toString(), failed);
-        }
+    /** Returns the generation of the state in the embedded broker. */
+    GenerationFile generationFile() {
+        return new GenerationFile(this, path.resolve(GENERATION), OwnGeneration.UNKNOWN);
     }
 
-    void writeGeneration(OwnGeneration generation) {
-        try {
-            write(path.resolve(GENERATION), generation.toLine());
-        } catch (IOException failed) {
-            throw explain(failed.toString(), failed);
-        }
+    /**
+     * Returns the generation of the state in an external Kafka. Each set of topics has its own, so that a return to
+     * earlier topics or to the embedded broker counts as a restore.
+     *
+     * @param topicId the id that Kafka has given to the topic of overrides
+     */
+    GenerationFile generationFile(Uuid topicId) {
+        return new GenerationFile(this, path.resolve(GENERATION + "." + topicId), OwnGeneration.NEW);
     }
 
     /** Writes the access file, which lets commands connect. */
@@ -247,7 +244,7 @@ final class DataDirectory implements AutoCloseable {
     }
 
     /** Writes the file atomically, and returns when it is on disk. */
-    private void write(Path file, String content) throws IOException {
+    void write(Path file, String content) throws IOException {
         // A temporary file is readable only by its owner.
         var draft = Files.createTempFile(path, "draft", null);
         Files.writeString(draft, content, StandardOpenOption.SYNC);

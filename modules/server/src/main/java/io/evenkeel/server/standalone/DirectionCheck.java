@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delays replication after a start with an empty data directory. The process then has no record of earlier failovers,
- * and relying on Route 53 alone could make it copy a stale or empty cluster over the current one.
+ * Delays replication after a start with an empty data directory or new topics. The process then has no record of
+ * earlier failovers, and relying on Route 53 alone could make it copy a stale or empty cluster over the current one.
  *
  * <p>
  * Such a start therefore sets a global hold. This check releases the hold when Route 53 agrees with the replication
@@ -145,7 +145,7 @@ final class DirectionCheck implements AutoCloseable {
             var stored = service.readDirection(source);
             if (stored.hadWriter()) {
                 session.recovery(publisher)
-                        .disarmOnceSince(heldSince, "the data directory was empty, but Evenkeel has run before");
+                        .disarmOnceSince(heldSince, "Evenkeel has started without its state, but has run before");
             }
             if (!stored.exists()) {
                 return new Finding.Confirmed();

@@ -57,7 +57,7 @@ final class GenerationCheck {
 
     private record Sighting(long number, long atNanos) {}
 
-    private final DataDirectory directory;
+    private final GenerationFile file;
     private final List<GenerationStore> stores;
     private final Hold hold;
     private final String host;
@@ -68,15 +68,15 @@ final class GenerationCheck {
     private volatile OwnGeneration own;
     private volatile boolean waitsForPredecessor;
 
-    GenerationCheck(DataDirectory directory, List<GenerationStore> stores, Hold hold, String host, InstantSource clock,
+    GenerationCheck(GenerationFile file, List<GenerationStore> stores, Hold hold, String host, InstantSource clock,
             LongSupplier nanoTime) {
-        this.directory = directory;
+        this.file = file;
         this.stores = stores;
         this.hold = hold;
         this.host = host;
         this.clock = clock;
         this.nanoTime = nanoTime;
-        own = directory.readGeneration();
+        own = file.read();
     }
 
     /** Returns whether this directory is outdated, or another process may be at work. Valid after the first round. */
@@ -167,7 +167,7 @@ final class GenerationCheck {
     }
 
     private void store(OwnGeneration next) {
-        directory.writeGeneration(next);
+        file.write(next);
         own = next;
     }
 

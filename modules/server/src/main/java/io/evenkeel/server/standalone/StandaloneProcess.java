@@ -7,12 +7,14 @@ import io.evenkeel.admin.AdminSession;
 import io.evenkeel.admin.StateRecovery;
 import io.evenkeel.admin.log.ReadFailedException;
 import io.evenkeel.channels.secret.Secrets;
+import io.evenkeel.core.alert.ProblemReported;
 import io.evenkeel.core.alert.RunProblems;
 import io.evenkeel.core.decision.event.FallbackAlias;
 import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.dashboard.api.Permission;
 import io.evenkeel.embedded.kafka.EmbeddedBroker;
 import io.evenkeel.events.Host;
+import io.evenkeel.events.TopicSpec;
 import io.evenkeel.events.Topics;
 import io.evenkeel.events.kafka.CompressionLibraries;
 import io.evenkeel.events.kafka.EventPublisher;
@@ -26,7 +28,6 @@ import io.evenkeel.server.config.Api;
 import io.evenkeel.server.config.EvenkeelConfig;
 import io.evenkeel.server.process.AdminSessions;
 import io.evenkeel.server.process.AgentSetup;
-import io.evenkeel.server.process.EmbeddedServers;
 import io.evenkeel.server.process.ProcessReadiness;
 import io.evenkeel.server.process.ShutdownSignal;
 import io.evenkeel.server.run.DirectPager;
@@ -35,7 +36,6 @@ import io.evenkeel.server.run.StartWatch;
 import io.evenkeel.server.writer.WriterProcess;
 import io.evenkeel.server.writer.WriterSetup;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -46,15 +46,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The process of {@code evenkeel standalone}. It runs the work of {@code run}, {@code agent}, {@code writer} and
- * {@code serve} as threads of one process. They communicate only through the embedded broker, as they would through any
- * other Kafka, so the rules about order, fencing and recovery need no second implementation.
+ * {@code serve} as threads of one process. They communicate only through Kafka, whether it is embedded or not, so the
+ * rules about order, fencing and recovery need no second implementation.
  */
 public final class StandaloneProcess {
 
@@ -80,9 +78,13 @@ public final class StandaloneProcess {
     private final StartWatch start;
     private final ShutdownSignal signal;
 
+    private final TopicSpec<ProblemReported> problems;
     private volatile boolean isDirectionChecked;
+    private volatile boolean mayReplicate;
 
-    private StandaloneProcess(Path file, DataDirectory directory, StartWatch start, ShutdownSignal signal) {
+    private StandaloneProcess(Path file, Topics topics, DataDirectory directory, StartWatch start,
+            ShutdownSignal signal) {
+        problems = topics.problems();
         this.file = file;
         this.directory = directory;
         this.start = start;
@@ -103,7 +105,8 @@ public final class StandaloneProcess {
                 var start = StartWatch.begin(config, file)) {
             EmbeddedBroker.onFatalError(
                     () -> halt(config, file, directory.explain("the broker has failed, as its log shows", null)));
-            return new StandaloneProcess(file, directory, start, signal).run(config);
+            return new StandaloneProcess(file, new Topics(config.kafka().topicPrefix()), directory, start, signal)
+                    .run(config);
         } catch (UnusableDirectoryException unusable) {
             page(config, file, unusable);
             throw unusable;
@@ -127,21 +130,20 @@ public final class StandaloneProcess {
 
     private int run(EvenkeelConfig configured) throws InterruptedException, IOException {
         CompressionLibraries.load();
-        LOG.atInfo()
-                .addKeyValue("directory", configured.standalone().orElseThrow().directory())
-                .log("starting the embedded broker");
-        try (var servers = startServers(configured)) {
-            var config = configured.with(servers.access());
+        try (StandaloneKafka kafka = configured.embedded().isPresent()
+                ? EmbeddedKafka.start(configured, directory)
+                : ExternalKafka.await(configured, directory, start)) {
+            var config = kafka.config();
             try (var serdes = new EventSerdes(config.registry().settings());
                     var publisher = new EventPublisher(new KafkaSettings(config.kafka().clientSettings()),
                             "evenkeel-standalone", serdes.serializer());
                     var session = AdminSessions.open(config)) {
-                if (directory.isEmpty() || hasLostOverrides(config, session.recovery(publisher))) {
-                    initialize(config, session, publisher);
+                if (kafka.isNew(session) || hasLostOverrides(config, session.recovery(publisher))) {
+                    initialize(kafka, session, publisher);
                 }
                 // The first round precedes the pipeline, which would otherwise continue the actions of an old
                 // directory.
-                var generations = new GenerationCheck(directory, generationStores(config),
+                var generations = new GenerationCheck(kafka.generationFile(), generationStores(config),
                         new OutdatedHold(session, publisher), Host.name(), InstantSource.system(), System::nanoTime);
                 generations.runRound();
                 var agent = new ProcessReadiness();
@@ -149,36 +151,18 @@ public final class StandaloneProcess {
                 start.await(() -> Optional.of("The direction of replication has not been checked yet")
                         .filter(_ -> !isDirectionChecked));
                 start.reportTo(progress -> {
-                    var _ = publisher.send(new Topics().problems(), progress);
+                    var _ = publisher.send(problems, progress);
                 });
-                directory.publish(servers.access());
+                kafka.publishAccess();
                 runAll(List.of(() -> Pipeline.run(config, file, signal, start, generations::mustWait),
                         () -> AgentProcess.run(config, config.vantages().getFirst(), AgentSetup.healthEndpoint(config),
                                 signal, agent),
-                        () -> replicate(config, session, publisher, generations), () -> keepChecking(generations),
-                        () -> keepServing(config), () -> awaitArming(session, publisher)));
+                        () -> allowReplication(config, session, publisher, generations), () -> write(config),
+                        () -> keepChecking(generations), () -> keepServing(config),
+                        () -> awaitArming(session, publisher)));
             }
         }
         return signal.exitCode();
-    }
-
-    private EmbeddedServers startServers(EvenkeelConfig config) throws InterruptedException {
-        try {
-            directory.prepare(config.kafka().stateDirectory());
-            var servers =
-                    new EmbeddedServers(config.standalone().orElseThrow().directory(), LocalTopics.BROKER_SETTINGS);
-            var kafka = new KafkaSettings(config.with(servers.access()).kafka().clientSettings());
-            try (var admin = Admin.create(kafka.admin("evenkeel-standalone"))) {
-                var topics = new LocalTopics(admin, new Topics());
-                directory.requireComplete();
-                topics.create();
-                topics.dismissPreviousProcess();
-                topics.abortHangingTransactions();
-            }
-            return servers;
-        } catch (IOException | UncheckedIOException | KafkaException failed) {
-            throw directory.explainFailedStart(failed);
-        }
     }
 
     /**
@@ -190,20 +174,23 @@ public final class StandaloneProcess {
     }
 
     /**
-     * Initializes an empty directory. Without overrides, nothing is armed. If the file says {@code armed: true}, the
-     * pipeline disarms itself.
+     * Initializes an empty directory or new topics. Without overrides, nothing is armed. If the file says
+     * {@code armed: true}, the pipeline disarms itself.
      */
-    private void initialize(EvenkeelConfig config, AdminSession session, EventPublisher publisher) throws IOException {
-        LOG.warn("the data directory is empty, so Evenkeel starts in dry run. Any earlier holds are lost");
+    private void initialize(StandaloneKafka kafka, AdminSession session, EventPublisher publisher) throws IOException {
+        LOG.atWarn()
+                .addKeyValue("storage", kafka.storage())
+                .log("no state was found, so Evenkeel starts in dry run. Any earlier holds are lost");
         if (hasArming(session)) {
-            session.recovery(publisher).disarm("the data directory has overrides, but has lost other files");
+            session.recovery(publisher)
+                    .disarm("Evenkeel has overrides, but has lost other parts of its " + kafka.storage());
         }
-        if (!WriterSetup.replicated(config).isEmpty()) {
+        if (!WriterSetup.replicated(kafka.config()).isEmpty()) {
             session.recovery(publisher).holdUntilDirectionIsKnown();
         }
-        publisher.send(new Topics().problems(), RunProblems.emptyDirectory(Host.name())).toCompletableFuture().join();
-        directory.writeGeneration(OwnGeneration.NEW);
-        directory.markInitialized();
+        publisher.send(problems, RunProblems.emptyStart(Host.name(), kafka.storage())).toCompletableFuture().join();
+        kafka.generationFile().write(OwnGeneration.NEW);
+        kafka.markInitialized();
     }
 
     /** Returns a store for each cluster of a service, unless its canary index is one of the user's own indices. */
@@ -241,13 +228,13 @@ public final class StandaloneProcess {
     }
 
     /**
-     * Resolves the alert about the empty directory once an operator arms Evenkeel, which shows that they have seen it.
+     * Resolves the alert about the empty start once an operator arms Evenkeel, which shows that they have seen it.
      */
     private void awaitArming(AdminSession session, EventPublisher publisher) throws InterruptedException {
         while (!signal.await(CHECK_ARMING_EVERY)) {
             try {
                 if (hasArming(session)) {
-                    var _ = publisher.send(new Topics().problems(), RunProblems.armedAfterEmptyDirectory());
+                    var _ = publisher.send(problems, RunProblems.armedAfterEmptyStart());
                     return;
                 }
             } catch (ReadFailedException _) {
@@ -256,7 +243,7 @@ public final class StandaloneProcess {
         }
     }
 
-    private void replicate(EvenkeelConfig config, AdminSession session, EventPublisher publisher,
+    private void allowReplication(EvenkeelConfig config, AdminSession session, EventPublisher publisher,
             GenerationCheck generations) throws InterruptedException {
         var services =
                 WriterSetup.replicated(config).stream().map(each -> WriterSetup.forReading(config, each)).toList();
@@ -269,8 +256,12 @@ public final class StandaloneProcess {
         while (isConfirmed && generations.mustWait()) {
             isConfirmed = !signal.await(CHECK_GENERATION_EVERY);
         }
-        if (isConfirmed && !services.isEmpty()) {
-            WriterProcess.run(config, WriterSetup.forWriter(config), signal);
+        mayReplicate = isConfirmed;
+    }
+
+    private void write(EvenkeelConfig config) throws InterruptedException {
+        if (!WriterSetup.replicated(config).isEmpty() || !config.writes().indices().isEmpty()) {
+            WriterProcess.run(config, WriterSetup.forWriter(config), signal, () -> mayReplicate);
         }
     }
 

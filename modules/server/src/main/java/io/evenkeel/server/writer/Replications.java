@@ -18,6 +18,7 @@ import java.time.InstantSource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,15 +57,16 @@ final class Replications implements AutoCloseable {
         }
     }
 
-    /** Starts replication immediately. */
-    Replications(EvenkeelConfig config, WriterSettings settings, ProcessReadiness readiness, MeterRegistry registry) {
+    /** Starts replication as soon as {@code mayReplicate} is true. */
+    Replications(EvenkeelConfig config, WriterSettings settings, ProcessReadiness readiness, MeterRegistry registry,
+            BooleanSupplier mayReplicate) {
         serdes = new EventSerdes(config.registry().settings());
         var services = WriterSetup.forReplication(config);
         ownership = new Ownership(services, settings.kafka(), settings.topics());
         members = services.stream()
                 .map(service -> new Member(service,
                         new ServiceReplication(service, ownership, settings.kafka(), settings.topics(), serdes,
-                                quiet(service.service()))))
+                                quiet(service.service()), mayReplicate)))
                 .toList();
         for (var member : members) {
             var id = member.service.id();

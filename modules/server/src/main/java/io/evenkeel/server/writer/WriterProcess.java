@@ -21,6 +21,7 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,15 @@ public final class WriterProcess {
     /** Runs until the signal is raised. */
     public static void run(EvenkeelConfig config, WriterSettings settings, ShutdownSignal signal)
             throws InterruptedException {
+        run(config, settings, signal, () -> true);
+    }
+
+    /**
+     * Like the other {@code run}, but replication waits until {@code mayReplicate} is true. Queued writes do not wait,
+     * because they go to both clusters, whichever is active.
+     */
+    public static void run(EvenkeelConfig config, WriterSettings settings, ShutdownSignal signal,
+            BooleanSupplier mayReplicate) throws InterruptedException {
         var topics = new ArrayList<>(config.writes().topics(settings.topics()));
         topics.addAll(List.of(settings.topics().deadLetters(), settings.topics().problems()));
         var replicated = WriterSetup.replicated(config);
@@ -54,7 +64,7 @@ public final class WriterProcess {
                 var _ = watchAccess(settings, topics, groups, readiness)) {
             awaitTopics(settings, topics, (short) config.kafka().replicationFactor(), readiness);
 
-            try (var replications = new Replications(config, settings, readiness, registry);
+            try (var replications = new Replications(config, settings, readiness, registry, mayReplicate);
                     var _ = copies.isEmpty() ? null : new QueueWriter(settings, copies, replications.comparisons());
                     var _ = copies.isEmpty()
                             ? new BackgroundComparison(settings.checkpointInterval(), replications.comparisons())

@@ -63,6 +63,11 @@ final class BaselineTest {
 
     /** The directory of each released version. */
     static List<Path> baselines() throws IOException {
+        return versions().stream().filter(version -> Files.exists(version.resolve("commit"))).toList();
+    }
+
+    /** Includes the next release, which has only its sample until its commit is known. */
+    static List<Path> versions() throws IOException {
         try (var directories = Files.list(Path.of("src/test/resources/baseline"))) {
             return directories.sorted().toList();
         }

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 final class StoredSampleTest {
 
-    private static final String BASELINES = "io.evenkeel.server.baseline.BaselineTest#baselines";
+    private static final String BASELINES = "io.evenkeel.server.baseline.BaselineTest#versions";
     private static final Topics TOPICS = new Topics();
 
     @ParameterizedTest

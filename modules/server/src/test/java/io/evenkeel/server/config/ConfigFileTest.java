@@ -17,6 +17,7 @@ import io.evenkeel.core.health.policy.ClusterPolicy;
 import io.evenkeel.core.health.policy.Flapping;
 import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.health.policy.NodePolicy;
+import io.evenkeel.core.health.policy.Quorum;
 import io.evenkeel.core.health.policy.SearchPolicy;
 import io.evenkeel.dashboard.api.ApiSettings;
 import io.evenkeel.dashboard.api.Permission;
@@ -182,7 +183,7 @@ class ConfigFileTest {
         assertThat(decision.safety()).isEqualTo(new SafetyPolicy(new SafetyPolicy.Limits(9, 10, 11),
                 new SafetyPolicy.Storm(13, 14, Duration.ofSeconds(15), Duration.ofSeconds(16)),
                 new SafetyPolicy.CircuitBreaker(20, Duration.ofSeconds(21)), FactUse.REQUIRED, Duration.ofSeconds(8),
-                Duration.ofSeconds(22), new TreeSet<>(Set.of(Action.values()))));
+                Duration.ofSeconds(22), new TreeSet<>(Set.of(Action.values())), Quorum.CONFIGURED));
         assertThat(List.of(decision.replaceAfter(), decision.standbyHealthyFor(), decision.failOverCoolDown(),
                 decision.replaceWithin())).extracting(Duration::toSeconds).containsExactly(1L, 2L, 3L, 5L);
         assertThat(decision.maxAttempts()).isEqualTo(7);

@@ -1,10 +1,14 @@
 package io.evenkeel.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.core.decision.policy.Placement;
+import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.Quorum;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import io.evenkeel.server.access.ClusterNeeds;
 import io.evenkeel.server.access.ClusterRole;
@@ -31,11 +35,11 @@ final class StandaloneConfigTest {
               - {name: search, primary: a, standby: b, indices: [{name: shop, syncedBy: replication}],
                  dns: {strategy: health-check, healthCheckId: id, checkRecords: false}}
             """;
-    private static final String DISTRIBUTED = """
+    private static final String OWN_KAFKA = """
             kafka: {bootstrapServers: "kafka:9092"}
             schemaRegistry: {url: "http://registry:8081"}
-            vantages: [{name: a, zone: us-east-1a}]
             """;
+    private static final String DISTRIBUTED = OWN_KAFKA + "vantages: [{name: a, zone: us-east-1a}]\n";
 
     private static EvenkeelConfig parse(String text) {
         return ConfigFile.parse("file", text);
@@ -111,9 +115,49 @@ final class StandaloneConfigTest {
     }
 
     @Test
-    void aQueuedIndexAndALeftoverSectionAreRefusedWithTheReason() {
+    void aQueuedIndexIsRefusedWithTheEmbeddedBroker() {
         assertThatThrownBy(() -> parse(SHORT.replace("replication", "queue"))).hasMessageContaining("the only copy");
-        assertThatThrownBy(() -> parse(SHORT + DISTRIBUTED + "standalone: {}")).hasMessageContaining("applies only");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"standalone: {}", "standalone:"})
+    void theSectionBesideAKafkaKeepsTheApprovalAndAllowsQueuedIndices(String section) {
+        var config = parse(SHORT.replace("replication", "queue") + OWN_KAFKA + section);
+
+        assertThat(config.standalone()).isPresent();
+        assertThat(config.embedded()).isEmpty();
+        assertThat(config.kafka().bootstrapServers()).isEqualTo("kafka:9092");
+        assertThat(config.vantages()).extracting(Vantage::name).containsExactly(Vantage.THIS_HOST);
+        assertThat(config.policies().decision().safety().approval()).containsExactlyInAnyOrder(Action.values());
+        assertThatNoException().isThrownBy(config::requireKafka);
+    }
+
+    @Test
+    void silentVantagePointsAreSkippedOnlyInAStandaloneThatNeedsAnApproval() {
+        String outside = SHORT + DISTRIBUTED + "standalone: {zone: us-east-1b}\n";
+
+        assertThat(quorum(outside)).isEqualTo(Quorum.REPORTING);
+        assertThat(quorum(outside + "decision: {approval: []}")).isEqualTo(Quorum.CONFIGURED);
+        assertThat(quorum(SHORT + DISTRIBUTED + "decision: {approval: [failover]}")).isEqualTo(Quorum.CONFIGURED);
+        assertThat(quorum(SHORT)).isEqualTo(Quorum.CONFIGURED);
+    }
+
+    private static Quorum quorum(String text) {
+        var policies = parse(text).policies();
+        var quorum = policies.decision().safety().quorum();
+        assertThat(policies.clusters().values()).extracting(HealthPolicy::quorum).containsOnly(quorum);
+        return quorum;
+    }
+
+    @Test
+    void outsideAgentsNeedTheZoneOfTheHostAndNamesAndKeysOfTheirOwn() {
+        String outside = SHORT + DISTRIBUTED + "standalone: {zone: us-east-1b}";
+
+        assertThatThrownBy(() -> parse(SHORT + DISTRIBUTED + "standalone: {}")).hasMessageContaining("standalone.zone");
+        assertThatThrownBy(() -> parse(outside.replace("{name: a,", "{name: this-host,")))
+                .hasMessageContaining("itself");
+        assertThatThrownBy(() -> parse(outside.replace("us-east-1a}", "us-east-1a, signingKey: {env: KEY}}")))
+                .hasMessageContainingAll("standalone.signingKey", "kafka.signingKey");
     }
 
     @Test

@@ -65,7 +65,7 @@ class MetricNamesTest {
         new ReplicationMeters("search", "b", new Counters(), Optional::empty, InstantSource.system()).bindTo(registry);
         var ready = new ServiceRow("search", "a", "b", true, ClusterState.HEALTHY,
                 new ServiceRow.Failover(ServiceRow.Readiness.READY, "", null),
-                new FallbackRow("b", SearchFallback.Availability.AVAILABLE, ""), null);
+                new FallbackRow("b", SearchFallback.Availability.AVAILABLE, ""), null, null);
         try (var protection = new ProtectionMeters(registry,
                 () -> new Protection(new DataAge(Instant.EPOCH, Instant.EPOCH), Map.of("a", ClusterState.HEALTHY),
                         List.of(ready), List.of(new Protection.Lag("search", "b", "queue", 3)),

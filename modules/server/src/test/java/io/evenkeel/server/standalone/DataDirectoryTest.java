@@ -3,6 +3,7 @@ package io.evenkeel.server.standalone;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.server.config.Standalone;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,7 @@ final class DataDirectoryTest {
     private Path path;
 
     private DataDirectory lock() {
-        return DataDirectory.lock(new Standalone(path, Standalone.HOST, null));
+        return DataDirectory.lock(new Standalone(path, Vantage.THIS_HOST, true, null));
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.actions.GenerationStore;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.cluster.Vantage;
 import io.evenkeel.server.config.Standalone;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ final class GenerationCheckTest {
         run(1, first);
         primary.acceptsWrites = true;
 
-        assertWorks(start("b", first.directory.readGeneration()));
+        assertWorks(start("b", first.directory.generationFile().read()));
     }
 
     @Test
@@ -74,7 +75,7 @@ final class GenerationCheckTest {
     @Test
     void aRestoredDirectoryIsHeldAtItsStartUntilAnOperatorReleasesIt() {
         var original = start("a", OwnGeneration.NEW);
-        var backup = original.directory.readGeneration();
+        var backup = original.directory.generationFile().read();
         run(1, original);
         primary.isUp = false;
 
@@ -100,7 +101,7 @@ final class GenerationCheckTest {
     @Test
     void aRestoredDirectoryDoesNotCatchUpWhileNoClusterResponds() {
         var original = start("a", OwnGeneration.NEW);
-        var backup = original.directory.readGeneration();
+        var backup = original.directory.generationFile().read();
         run(2, original);
         primary.isUp = false;
         standby.isUp = false;
@@ -115,7 +116,7 @@ final class GenerationCheckTest {
     @Test
     void aReleaseAlsoOutdatesTheClusterThatIsDown() {
         var original = start("a", OwnGeneration.NEW);
-        var backup = original.directory.readGeneration();
+        var backup = original.directory.generationFile().read();
         run(1, original);
         standby.isUp = false;
         run(50, original);
@@ -148,7 +149,7 @@ final class GenerationCheckTest {
     @Test
     void ofTwoCopiesThatReachTheSameNumberOneIsHeld() {
         var first = start("a", OwnGeneration.NEW);
-        var copy = first.directory.readGeneration();
+        var copy = first.directory.generationFile().read();
         var before = primary.stored;
         run(1, first);
         primary.stored = before;
@@ -191,7 +192,7 @@ final class GenerationCheckTest {
         var installation = new Installation(host);
         installations.add(installation);
         if (stored != null) {
-            installation.directory.writeGeneration(stored);
+            installation.directory.generationFile().write(stored);
         }
         return installation.restart();
     }
@@ -213,11 +214,11 @@ final class GenerationCheckTest {
 
         Installation(String host) {
             this.host = host;
-            directory = DataDirectory.lock(new Standalone(path.resolve(host), Standalone.HOST, null));
+            directory = DataDirectory.lock(new Standalone(path.resolve(host), Vantage.THIS_HOST, true, null));
         }
 
         Installation restart() {
-            check = new GenerationCheck(directory, List.of(primary, standby), this, host,
+            check = new GenerationCheck(directory.generationFile(), List.of(primary, standby), this, host,
                     () -> Instant.parse("2027-01-01T00:00:00Z").plus(elapsed), () -> elapsed.toNanos());
             check.runRound();
             return this;

@@ -7,6 +7,7 @@ import io.evenkeel.core.action.Author;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.SafetyPolicy;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.Quorum;
 import io.evenkeel.core.policy.PolicySet;
 import io.evenkeel.events.PolicyRecord;
 import io.evenkeel.events.json.Json;
@@ -89,8 +90,9 @@ public final class PolicyJson {
     }
 
     /**
-     * Leaves out {@code rebuildWithin} and {@code appends} while they have their defaults. Otherwise each version would
-     * give an unchanged file another revision, and PolicyDiffers would fire during an upgrade and after a rollback.
+     * Leaves out {@code rebuildWithin}, {@code quorum} and {@code appends} while they have their defaults. Otherwise
+     * each version would give an unchanged file another revision, and PolicyDiffers would fire during an upgrade and
+     * after a rollback.
      */
     private static String text(PolicySet policies) {
         var content = Content.of(policies.withRevision(PolicySet.NO_REVISION));
@@ -101,6 +103,11 @@ public final class PolicyJson {
         for (var entry : json.findParents("appends")) {
             if (entry.path("appends").isNull()) {
                 ((ObjectNode) entry).remove("appends");
+            }
+        }
+        for (var entry : json.findParents("quorum")) {
+            if (entry.path("quorum").asText().equals(Quorum.CONFIGURED.name())) {
+                ((ObjectNode) entry).remove("quorum");
             }
         }
         return json.toString();

@@ -25,8 +25,10 @@ public record Readiness(List<Block> failover, List<Block> planned) {
         planned = List.copyOf(planned);
     }
 
-    public boolean allowsFailover() {
-        return failover.isEmpty();
+    /** Returns the first gate that would block a failover even with the required approval. */
+    public Optional<Block> findObstacle() {
+        var pending = failover.stream().map(Block::gate).toList();
+        return failover.stream().filter(block -> !block.gate().awaitsApproval(pending)).findFirst();
     }
 
     public boolean allowsSwitch() {

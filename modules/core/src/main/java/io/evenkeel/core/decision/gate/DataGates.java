@@ -5,6 +5,7 @@ import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.Remedy;
+import java.util.Optional;
 
 /** Gates that check whether the cluster that would get the traffic has the data and accepts writes. */
 final class DataGates {
@@ -18,7 +19,10 @@ final class DataGates {
         var data = move.state().comparisons().about(move.service(), move.to(), move.now());
         var verdict = data.judge(strictness(move));
         if (verdict.allowsMove()) {
-            return GateAnswer.yes(GateName.CATCH_UP, verdict.detail());
+            var missing = move.state().cluster(move.from()).state().failsSearches()
+                    ? data.describeMissingWrites()
+                    : Optional.<String>empty();
+            return GateAnswer.yes(GateName.CATCH_UP, verdict.detail() + missing.map(". "::concat).orElse(""));
         }
         String found = verdict.detail();
         var answer = GateAnswer.notYet(GateName.CATCH_UP, found.substring(0, Math.min(found.length(), LONGEST_FINDING))

@@ -15,6 +15,7 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.Quorum;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -80,7 +81,8 @@ final class EvidenceGates {
     }
 
     static GateAnswer nodeVotes(GateContext.NodeAction context) {
-        return votes(context.node().votes(), context.cluster().vantages());
+        return votes(context.node().votes(), context.cluster().vantages(),
+                context.safety().quorumFor(context.action()));
     }
 
     /**
@@ -90,7 +92,7 @@ final class EvidenceGates {
     static GateAnswer clusterVotes(GateContext.Failover context) {
         var cluster = context.cluster();
         return cluster.state().failsSearches() || context.isForShare()
-                ? votes(cluster.votes(), cluster.vantages())
+                ? votes(cluster.votes(), cluster.vantages(), context.safety().quorumFor(context.action()))
                 : yes(GateName.VOTES, "not needed while the cluster is " + cluster.state());
     }
 
@@ -132,8 +134,8 @@ final class EvidenceGates {
      * Counts the votes of the HEALTH application's newest transition, without the vantage points that have since become
      * SILENT or UNRELIABLE. HEALTH repeats the transition if other vantage points vote in their place.
      */
-    private static GateAnswer votes(List<Vote> votes, Map<String, VantageState> vantages) {
-        var ballot = Ballot.of(votes);
+    private static GateAnswer votes(List<Vote> votes, Map<String, VantageState> vantages, Quorum quorum) {
+        var ballot = Ballot.of(votes, quorum, vote -> vote.isCounted() && !isMuted(vote.vantage(), vantages));
         var muted = votes.stream().map(Vote::vantage).filter(vantage -> isMuted(vantage, vantages)).toList();
         var down = countsAsDown(vantages);
         String numbers = votes.stream().filter(down).count() + " of " + votes.size() + " vantage points see it DOWN, "

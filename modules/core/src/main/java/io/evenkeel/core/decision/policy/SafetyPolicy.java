@@ -1,6 +1,7 @@
 package io.evenkeel.core.decision.policy;
 
 import io.evenkeel.core.action.Action;
+import io.evenkeel.core.health.policy.Quorum;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Objects;
@@ -16,9 +17,11 @@ import org.jspecify.annotations.Nullable;
  * @param rebuildWithin for how long after its first failure a node keeps its instance, if that has not failed and the
  *     cluster has not rebuilt its shards; may be zero
  * @param approval the actions that an operator must approve each time
+ * @param quorum the quorum of the HEALTH application
  */
 public record SafetyPolicy(Limits limits, Storm storm, CircuitBreaker circuitBreaker, FactUse facts,
-        Duration replaceCoolDown, @Nullable Duration rebuildWithin, SortedSet<Action> approval) {
+        Duration replaceCoolDown, @Nullable Duration rebuildWithin, SortedSet<Action> approval,
+        @Nullable Quorum quorum) {
 
     private static final Duration REBUILD_WITHIN = Duration.ofMinutes(30);
 
@@ -74,7 +77,8 @@ public record SafetyPolicy(Limits limits, Storm storm, CircuitBreaker circuitBre
 
     public SafetyPolicy {
         notNegative("replaceCoolDown", replaceCoolDown);
-        // A published policy lacks this field if it has the default.
+        // A published policy lacks these fields if they have their defaults.
+        quorum = quorum == null ? Quorum.CONFIGURED : quorum;
         rebuildWithin = rebuildWithin == null ? REBUILD_WITHIN : rebuildWithin;
         notNegative("rebuildWithin", rebuildWithin);
         approval = Collections.unmodifiableSortedSet(new TreeSet<>(approval));
@@ -85,39 +89,53 @@ public record SafetyPolicy(Limits limits, Storm storm, CircuitBreaker circuitBre
         return Objects.requireNonNull(rebuildWithin);
     }
 
+    @Override
+    public Quorum quorum() {
+        return Objects.requireNonNull(quorum);
+    }
+
     public static SafetyPolicy defaults() {
         return new SafetyPolicy(new Limits(3, 3, 1), new Storm(2, 30, Duration.ofMinutes(5), Duration.ofMinutes(10)),
                 new CircuitBreaker(5, Duration.ofMinutes(10)), FactUse.REQUIRED, Duration.ofMinutes(10), REBUILD_WITHIN,
-                new TreeSet<>());
+                new TreeSet<>(), Quorum.CONFIGURED);
     }
 
     public SafetyPolicy with(Limits next) {
-        return new SafetyPolicy(next, storm, circuitBreaker, facts, replaceCoolDown, rebuildWithin, approval);
+        return new SafetyPolicy(next, storm, circuitBreaker, facts, replaceCoolDown, rebuildWithin, approval, quorum);
     }
 
     public SafetyPolicy with(Storm next) {
-        return new SafetyPolicy(limits, next, circuitBreaker, facts, replaceCoolDown, rebuildWithin, approval);
+        return new SafetyPolicy(limits, next, circuitBreaker, facts, replaceCoolDown, rebuildWithin, approval, quorum);
     }
 
     public SafetyPolicy with(CircuitBreaker next) {
-        return new SafetyPolicy(limits, storm, next, facts, replaceCoolDown, rebuildWithin, approval);
+        return new SafetyPolicy(limits, storm, next, facts, replaceCoolDown, rebuildWithin, approval, quorum);
     }
 
     public SafetyPolicy with(FactUse next) {
-        return new SafetyPolicy(limits, storm, circuitBreaker, next, replaceCoolDown, rebuildWithin, approval);
+        return new SafetyPolicy(limits, storm, circuitBreaker, next, replaceCoolDown, rebuildWithin, approval, quorum);
     }
 
     public SafetyPolicy withReplaceCoolDown(Duration next) {
-        return new SafetyPolicy(limits, storm, circuitBreaker, facts, next, rebuildWithin, approval);
+        return new SafetyPolicy(limits, storm, circuitBreaker, facts, next, rebuildWithin, approval, quorum);
     }
 
     public SafetyPolicy withRebuildWithin(Duration next) {
-        return new SafetyPolicy(limits, storm, circuitBreaker, facts, replaceCoolDown, next, approval);
+        return new SafetyPolicy(limits, storm, circuitBreaker, facts, replaceCoolDown, next, approval, quorum);
     }
 
     public SafetyPolicy withApproval(Set<Action> next) {
         return new SafetyPolicy(limits, storm, circuitBreaker, facts, replaceCoolDown, rebuildWithin,
-                new TreeSet<>(next));
+                new TreeSet<>(next), quorum);
+    }
+
+    public SafetyPolicy with(Quorum next) {
+        return new SafetyPolicy(limits, storm, circuitBreaker, facts, replaceCoolDown, rebuildWithin, approval, next);
+    }
+
+    /** Returns the quorum that must confirm a failure before this action. */
+    public Quorum quorumFor(Action action) {
+        return approval.contains(action) ? quorum() : Quorum.CONFIGURED;
     }
 
     private static void atLeastOne(String key, int value) {

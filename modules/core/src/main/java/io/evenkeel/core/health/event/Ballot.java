@@ -2,7 +2,7 @@ package io.evenkeel.core.health.event;
 
 import io.evenkeel.core.cluster.Regions;
 import io.evenkeel.core.health.event.Vote.State;
-import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.Quorum;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -35,8 +35,14 @@ public record Ballot(List<Vote> votes, int majority, int zonesNeeded) {
      * @param votes one vote per expected vantage point
      */
     public static Ballot of(List<Vote> votes) {
-        long zones = votes.stream().map(Vote::zone).distinct().count();
-        int majority = HealthPolicy.majority(votes.size());
+        return of(votes, Quorum.CONFIGURED, Vote::isCounted);
+    }
+
+    /** Like {@link #of(List)}, for any quorum. {@code reports} selects the vantage points that have a vote. */
+    public static Ballot of(List<Vote> votes, Quorum quorum, Predicate<Vote> reports) {
+        var reporting = votes.stream().filter(reports).toList();
+        int majority = quorum.majority(votes.size(), reporting.size());
+        long zones = (quorum == Quorum.REPORTING ? reporting : votes).stream().map(Vote::zone).distinct().count();
         return new Ballot(List.copyOf(votes), majority, majority > 1 && zones > 1 ? 2 : 1);
     }
 
