@@ -50,6 +50,8 @@ final class StandaloneOwnKafkaFaultIT {
         site.awaitAlert(AlertName.RECORDS_LOST, alert -> alert.title().contains("Kafka topics"));
         assertThat(site.status().overrides()).noneMatch(row -> row.kind() == OperatorOverride.Kind.ARM);
         assertThat(site.directory.resolve("access.properties")).as("no broker was started").doesNotExist();
+        site.awaitStatus(status -> status.overrides().stream().anyMatch(row -> "overrides-lost".equals(row.id())));
+        site.succeed("arm * --id overrides-lost --reason checked");
         site.succeed("arm shop failover --reason moved");
         site.awaitProtected("primary");
         patiently().until(() -> site.run("why primary").output().matches("(?s).*office +\\S+ +UP.*"));
