@@ -116,7 +116,7 @@ final class InstalledReleaseClientIT {
     private String run(String script) throws IOException {
         var variables = new HashMap<>(site.variables());
         variables.putAll(
-                Map.of("RELEASE", ROOT.resolve("target/release").toString(), "EVENKEEL_GIT_URL", "file://" + ROOT));
+                Map.of("RELEASE", ROOT.resolve("target/release").toString(), "EVENKEEL_GIT_URL", "file://localhost" + ROOT));
         String name = "script-" + ++scripts;
         var process = site.processes.start(
                 new ChildCommand(name, List.of("bash", "-ec", script), variables, home, site.processes.log(name)));
