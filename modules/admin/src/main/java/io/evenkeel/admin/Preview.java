@@ -76,6 +76,7 @@ public record Preview(String version, boolean allowed, List<GateAnswer> gates, L
                             .comparisons()
                             .about(service, to, present.asOf())
                             .describeLoss(hasFailed ? Strictness.LEAVE_FAILED : Strictness.LEAVE_WORKING));
+                    present.risks(service).forEach(alert -> warnings.add(alert.title()));
                     checks.add(describeCheck(from, to, hasFailed));
                 });
         return new Preview(version(situation, decision.gates()), blocked, decision.gates(), List.of(), Map.of(),

@@ -3,6 +3,7 @@ package io.evenkeel.cli.pipeline;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.evenkeel.admin.Preview;
 import io.evenkeel.admin.past.Acknowledgement;
 import io.evenkeel.admin.past.LastMonth;
 import io.evenkeel.admin.past.PastEntry;
@@ -13,6 +14,7 @@ import io.evenkeel.admin.status.ServiceRow;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.cluster.NodeTarget;
 import io.evenkeel.core.cluster.ServiceId;
+import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.event.ClusterStatus;
 import io.evenkeel.core.operator.OperatorOverride;
@@ -164,6 +166,18 @@ final class DashboardDataTest {
         pipeline.publish(InMemoryPipeline.TOPICS.alerts(), SampleAlerts.of(AlertName.WRITES_BLOCKED));
 
         assertThat(failover().reason()).contains("needs your approval", "has blocked writes");
+    }
+
+    @Test
+    void theDialogOfAnApprovalNamesTheRiskThatTheOverviewShows() throws IOException {
+        pipeline.putInForce(pipeline.fileWith("armed: true", "armed: true, approval: [failover]"));
+        agent.reportCluster("primary", false);
+        pipeline.pass(Duration.ofSeconds(30));
+        var risk = SampleAlerts.of(AlertName.WRITES_BLOCKED);
+        pipeline.publish(InMemoryPipeline.TOPICS.alerts(), risk);
+        var verdict = (ActionVerdict) pipeline.events(InMemoryPipeline.TOPICS.decisions()).getLast();
+
+        assertThat(Preview.ofApproval(verdict, pipeline.fleet().decision()).warnings()).contains(risk.title());
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.evenkeel.core.decision.SearchFallback;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.policy.PolicySet;
+import io.evenkeel.core.remedy.CommandLine;
+import io.evenkeel.core.remedy.Remedy;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
@@ -50,8 +52,15 @@ public record DecisionSnapshot(DecisionState state, PolicySet policies, Instant 
         return service -> checks.apply(service)
                 .with(obstacles,
                         risks(service).stream()
-                                .map(alert -> new FailoverCheck.Gap(alert.title(), alert.nextCommand()))
+                                .map(alert -> new FailoverCheck.Gap(alert.title(), findFix(alert, service)))
                                 .toList());
+    }
+
+    /** An alert may suggest this very check, which would lead in a circle. */
+    private static String findFix(Alert alert, DecisionPolicy.Service service) {
+        return alert.nextCommand().equals(CommandLine.of(new Remedy.CheckFailover(service.id())))
+                ? CommandLine.of(new Remedy.ExplainIncident(alert.key()))
+                : alert.nextCommand();
     }
 
     /**

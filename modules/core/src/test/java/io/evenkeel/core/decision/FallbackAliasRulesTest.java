@@ -94,7 +94,7 @@ class FallbackAliasRulesTest {
         compare(9, 9);
 
         assertThat(fallbackAlias(STANDBY))
-                .isEqualTo(new FallbackAlias(STANDBY, SET, "standby has the data of primary", world.now));
+                .isEqualTo(new FallbackAlias(STANDBY, SET, "standby is within the allowed lag of primary", world.now));
         assertWish(PRIMARY, LEAVE, "is the active cluster");
     }
 
@@ -184,7 +184,7 @@ class FallbackAliasRulesTest {
         compare(side(STANDBY, 9));
 
         assertThat(fallbackAlias(STANDBY))
-                .isEqualTo(new FallbackAlias(STANDBY, SET, "standby has the data of primary", world.now));
+                .isEqualTo(new FallbackAlias(STANDBY, SET, "standby is within the allowed lag of primary", world.now));
     }
 
     @Test
@@ -421,7 +421,7 @@ class FallbackAliasRulesTest {
         assertWish(PRIMARY, REMOVE, "is the active cluster");
 
         route53LeadsTo(STANDBY);
-        assertWish(PRIMARY, SET, "primary has the data of standby");
+        assertWish(PRIMARY, SET, "primary is within the allowed lag of standby");
         world.later(598);
         compare(12, 8);
         assertWish(STANDBY, LEAVE, "is the active cluster");
@@ -457,7 +457,7 @@ class FallbackAliasRulesTest {
                 new SearchFallback(STANDBY, Availability.UNAVAILABLE, "the fallback alias cannot be set: 403"));
         assertThat(fallbackAfter(null, "401").availability()).isEqualTo(Availability.UNKNOWN);
         assertThat(fallbackAfter(true, null))
-                .isEqualTo(new SearchFallback(STANDBY, Availability.AVAILABLE, "standby has the data of primary"));
+                .isEqualTo(new SearchFallback(STANDBY, Availability.AVAILABLE, "standby is within the allowed lag of primary"));
         assertThat(SearchFallback.of(world.state, SEARCH, world.now.plusSeconds(91)).availability())
                 .isEqualTo(Availability.UNKNOWN);
     }

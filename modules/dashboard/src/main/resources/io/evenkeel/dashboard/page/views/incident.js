@@ -25,8 +25,9 @@ function summary(alert) {
     </li>`;
 }
 
-/** Returns the decision that says how it has ended. The recovery of a cluster after its failover is not the result. */
-function outcomeOf(decisions) {
+/** Returns the decision that says how it has ended. Neither a recovery nor a lifted fence after a failover is the result. */
+function outcomeOf(every) {
+  const decisions = every.some(({ step }) => step !== 'UNBLOCKING') ? every.filter(({ step }) => step !== 'UNBLOCKING') : every;
   const newest = decisions.at(-1);
   return (newest.verdict === 'CLOSED' && decisions.findLast(({ status }) => status === 'DONE')) || newest;
 }

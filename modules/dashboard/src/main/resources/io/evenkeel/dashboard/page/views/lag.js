@@ -46,12 +46,13 @@ function indexTables({ status, copied: { worst, total } }, shown) {
 
 /** The verdict on the indices that applications write directly, as a row of the facts about a service. */
 export const dataVerdict = ({ status, copied, queues }) => {
+  const passed = status.missingWrites ? forecast('WARN', 'within the limit') : forecast('YES', 'caught up');
   if (!copied) {
     return queues.length ? nothing : html`<dt>Data</dt><dd>Not checked, because ${status.name} has <code>checkData: false</code></dd>`;
   }
   return html`
     <dt>Data in ${status.other}</dt>
-    <dd>${copied.caughtUp ? forecast('YES', 'caught up') : forecast('WARN', 'not caught up')} ${copied.detail}
+    <dd>${copied.caughtUp ? passed : forecast('WARN', 'not caught up')} ${copied.detail}
       ${copied.progress && empty(`Progress: ${copied.progress}`)}</dd>`;
 };
 
