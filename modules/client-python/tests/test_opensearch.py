@@ -3,6 +3,7 @@
 import json
 import subprocess
 import sys
+from contextlib import closing
 
 import opensearchpy
 import pytest
@@ -113,6 +114,12 @@ from evenkeel_client import connect
 """
     errors = subprocess.run([sys.executable, "-c", program], capture_output=True, text=True).stderr
     assert errors.splitlines()[-1].startswith("ImportError: connect needs version 8.19 or 9")
+
+
+def test_credentials_may_be_a_list_as_in_a_file_of_json(service):
+    url = f"http://{service.host}:{service.port}"
+    with closing(opensearch.connect(url, basic_auth=["ann", "secret"], resolver=service.resolve)) as client:
+        assert client.search(index="products")["hits"] == {"hits": []}
 
 
 def test_an_unknown_option_and_two_kinds_of_credentials_are_refused():

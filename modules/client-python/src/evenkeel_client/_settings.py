@@ -48,7 +48,8 @@ class Cluster:
         scheme, secret = ("ApiKey", self.api_key) if self.api_key else ("Basic", self.basic_auth)
         if not secret:
             return {}
-        encoded = secret if isinstance(secret, str) else basic_auth_to_header(secret).removeprefix("Basic ")
+        # A pair that was read from JSON or YAML is a list, which basic_auth_to_header refuses.
+        encoded = secret if isinstance(secret, str) else basic_auth_to_header((*secret,)).removeprefix("Basic ")
         return {"authorization": f"{scheme} {encoded}"}
 
 
