@@ -1,11 +1,13 @@
 """With the mock broker of librdkafka. ApplicationsClientIT in modules/client has the tests with a real one."""
 
 import gc
+import json
 import subprocess
 import sys
 import textwrap
 import weakref
 from concurrent.futures import wait
+from datetime import datetime
 
 import pytest
 from confluent_kafka import KafkaException
@@ -13,7 +15,7 @@ from fake_kafka import FakeKafka
 from fake_service import LIMIT, wait_until
 from prometheus_client import REGISTRY
 
-from evenkeel_client.queued import LostWritesError, QueuedWrites
+from evenkeel_client.queued import LostWritesError, QueuedWrites, _to_json
 
 NO_KAFKA = {"bootstrap.servers": "127.0.0.1:1"}
 GEVENT = "from gevent import monkey; monkey.patch_all()"
@@ -127,3 +129,20 @@ def test_refuses_a_wrong_setting_at_once():
 def test_refuses_what_the_writer_could_not_apply(index, id, document):
     with QueuedWrites("shop", NO_KAFKA) as writes, pytest.raises(ValueError):
         writes.index(index, id, document)
+
+
+class NumpyTime:
+    """Like ``numpy.datetime64``, whose ``tolist`` returns a number if the unit is too fine for ``datetime``."""
+
+    def __init__(self, dtype):
+        self.dtype = dtype
+
+    def astype(self, dtype):
+        return NumpyTime(dtype)
+
+    def tolist(self):
+        return 1577934245000000000 if self.dtype == "datetime64[ns]" else datetime(2020, 1, 2, 3, 4, 5)
+
+
+def test_a_time_of_numpy_in_nanoseconds_does_not_become_a_number():
+    assert json.dumps(NumpyTime("datetime64[ns]"), default=_to_json) == '"2020-01-02T03:04:05"'

@@ -286,4 +286,7 @@ class _Publisher:
 
 def _to_json(value: Any) -> Any:
     """Converts dates, UUIDs and decimals, and the arrays and numbers of NumPy and pandas."""
+    if str(getattr(value, "dtype", None)) == "datetime64[ns]":
+        # Otherwise tolist returns a number of nanoseconds, which a cluster reads as milliseconds.
+        value = value.astype("datetime64[us]")
     return value.tolist() if hasattr(value, "tolist") else JsonSerializer().default(value)
