@@ -13,6 +13,7 @@ import io.evenkeel.core.health.event.Versions;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.health.policy.HealthPolicy;
+import io.evenkeel.core.health.policy.Quorum;
 import io.evenkeel.core.probe.AuthProblem;
 import io.evenkeel.core.probe.Proof;
 import java.time.Duration;
@@ -423,10 +424,49 @@ final class ClusterRules {
         var begun =
                 countedTallies().stream().map(tally -> tally.since(next)).filter(Objects::nonNull).sorted().toList();
         var dataNodesDead = health.dataNodesDeadSince();
-        if (outage && begun.size() < ballot.majority() && dataNodesDead != null) {
-            return dataNodesDead;
+        var since = outage && begun.size() < ballot.majority() && dataNodesDead != null
+                ? dataNodesDead
+                : ballot.sinceMajority(begun).orElse(Objects.requireNonNullElse(cluster.lostSince(), moment.now()));
+        return outage && policy.quorum() == Quorum.REPORTING ? afterLostVotes(since) : since;
+    }
+
+    /**
+     * Dates an outage no earlier than the last service to a vantage point that has lost its vote. Those that remain may
+     * have been cut off for hours, and the gate {@code catch-up} would excuse all writes of that time.
+     */
+    private Instant afterLostVotes(Instant since) {
+        var latest = since;
+        for (var vote : ballot.votes()) {
+            var served = vote.isCounted() ? null : findEndOfService(vote.vantage());
+            if (served != null && served.isAfter(latest)) {
+                latest = served;
+            }
         }
-        return ballot.sinceMajority(begun).orElse(Objects.requireNonNullElse(cluster.lostSince(), moment.now()));
+        return latest;
+    }
+
+    /** Returns until when the cluster has served a vantage point that has no vote now, or null if that is unknown. */
+    private @Nullable Instant findEndOfService(String vantage) {
+        var tally = tally(vantage);
+        if (tally == null || !tally.answered()) {
+            return null;
+        }
+        if (tally.counts().usable() == 0) {
+            return tally.failingSince();
+        }
+        var exclusion = tally.exclusion();
+        if (exclusion == null) {
+            return tally.newest().observedAt();
+        }
+        var known = health.vantageTable().get(vantage);
+        if (known == null || exclusion.vote() != Vote.State.UNRELIABLE) {
+            return null;
+        }
+        return switch (known.state()) {
+            case UNRELIABLE -> known.since();
+            case VOTING -> tally.newest().observedAt();
+            case JOINING, SILENT -> null;
+        };
     }
 
     private String newestSummary() {
