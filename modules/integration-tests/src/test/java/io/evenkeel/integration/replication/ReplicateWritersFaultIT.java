@@ -120,14 +120,14 @@ final class ReplicateWritersFaultIT extends ShopServiceFixture {
                 var direct = replication.connectAsSuperuser(PRIMARY);
                 var faulty = new ClusterClient(new ClusterAccess(List.of(proxy.url()),
                         RequestCredentials.of(NodeCredentials.HEADER), NodeCredentials::tls), "primary");
-                var first = new Ownership(fourServices(direct), kafka, topics)) {
+                var first = new Ownership(fourServices(direct), kafka, topics, () -> true)) {
             await().atMost(Shop.LIMIT).until(() -> listOwned(first).size() == 4);
             var checks = new AtomicInteger();
             proxy.fault = (_, _) -> {
                 checks.incrementAndGet();
                 return 503;
             };
-            try (var second = new Ownership(fourServices(faulty), kafka, topics)) {
+            try (var second = new Ownership(fourServices(faulty), kafka, topics, () -> true)) {
                 await().atMost(Shop.LIMIT).failFast(() -> !listOwned(second).isEmpty()).until(() -> checks.get() > 50);
 
                 proxy.fault = FaultyProxy.NONE;

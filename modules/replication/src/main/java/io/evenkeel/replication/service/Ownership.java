@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 
@@ -86,12 +87,17 @@ public final class Ownership implements AutoCloseable {
     /** The reachability of the clusters, by service name. The map does not change after construction. */
     private final Map<String, Reachability> services = new HashMap<>();
     private final List<RestartingWorker> workers = new ArrayList<>();
+    private final BooleanSupplier mayReplicate;
     private volatile Set<String> owned = Set.of();
 
     /**
      * Starts the background threads immediately. If there is no replicated service, the writer does not join the group.
+     *
+     * @param mayReplicate while it is false, this writer takes no service from a writer that can work
      */
-    public Ownership(List<ReplicatedService> replicated, KafkaSettings kafka, Topics topics) {
+    public Ownership(List<ReplicatedService> replicated, KafkaSettings kafka, Topics topics,
+            BooleanSupplier mayReplicate) {
+        this.mayReplicate = mayReplicate;
         String group = topics.replicationGroup();
         for (var service : replicated) {
             var reachability = new Reachability();
@@ -142,7 +148,10 @@ public final class Ownership implements AutoCloseable {
         }
 
         private Candidate toCandidate(String service) {
-            return requireNonNull(services.get(service)).toCandidate(owned.contains(service));
+            boolean isOwner = owned.contains(service);
+            return mayReplicate.getAsBoolean()
+                    ? requireNonNull(services.get(service)).toCandidate(isOwner)
+                    : new Candidate(false, isOwner);
         }
 
         @Override

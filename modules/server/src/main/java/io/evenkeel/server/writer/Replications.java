@@ -62,7 +62,7 @@ final class Replications implements AutoCloseable {
             BooleanSupplier mayReplicate) {
         serdes = new EventSerdes(config.registry().settings());
         var services = WriterSetup.forReplication(config);
-        ownership = new Ownership(services, settings.kafka(), settings.topics());
+        ownership = new Ownership(services, settings.kafka(), settings.topics(), mayReplicate);
         members = services.stream()
                 .map(service -> new Member(service,
                         new ServiceReplication(service, ownership, settings.kafka(), settings.topics(), serdes,
