@@ -343,8 +343,26 @@ final class TargetInventory {
         var worst = ReportLimits.findWorst(flaws.stream(), this::findEntry);
         // The earlier list does not show a flaw that has appeared since.
         return new ReplicatedData(now, known.lags(), worst, known.progressAt())
-                .withIndices(known.flaws().containsAll(worst) ? known.indices() : null)
+                .withIndices(known.flaws().containsAll(worst) ? dropOutdatedCounts(known.indices(), copies) : null)
                 .withShortfalls(findShortfalls(copies, flaws, now));
+    }
+
+    /** The previous writer may have copied the writes that it has counted, between its last report and its end. */
+    private static @Nullable CopiedIndices dropOutdatedCounts(@Nullable CopiedIndices reported,
+            Map<String, TargetCheck.Copy> copies) {
+        if (reported == null) {
+            return null;
+        }
+        var documents = new HashMap<String, Long>();
+        copies.forEach((name, copy) -> documents.merge(BackingIndex.streamOrIndex(name), copy.documents(), Long::sum));
+        var worst = new ArrayList<CopiedIndices.Index>();
+        for (var index : reported.worst()) {
+            long now = documents.getOrDefault(index.name(), 0L);
+            worst.add(now == index.documents()
+                    ? index
+                    : new CopiedIndices.Index(index.name(), now, 0, index.completeAsOf(), index.flaw()));
+        }
+        return new CopiedIndices(worst, reported.total(), reported.versioned(), reported.appendOnly());
     }
 
     /**

@@ -94,8 +94,7 @@ final class TrackedIndex {
             var position = positions.get(number);
             if (stats != null && isComparable(stats, position)) {
                 shard.observe(stats.maxSeqNo(), polledAt, isKnown);
-                uncopiedWrites +=
-                        Math.max(0, stats.maxSeqNo() - (position == null ? -1 : position.source().copiedUpTo()));
+                uncopiedWrites += countUncopied(index, stats, position);
             }
             if (position == null) {
                 // A shard without a copy lacks nothing as long as the source has no documents.
@@ -113,6 +112,13 @@ final class TrackedIndex {
             shards.values().forEach(ShardLagTracker::forget);
         }
         noteSourceLoss(index, polledAt, positions, checkedAt);
+    }
+
+    private static long countUncopied(SourceView.Index index, ShardStats stats, @Nullable Position position) {
+        if (position == null) {
+            return index.content() == Content.EMPTY ? 0 : stats.maxSeqNo() + 1;
+        }
+        return Math.max(0, stats.maxSeqNo() - position.source().copiedUpTo());
     }
 
     private void noteUuids(String entry, IndexMetadata source, TargetCheck.@Nullable Copy copy) {

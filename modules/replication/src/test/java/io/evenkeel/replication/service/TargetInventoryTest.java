@@ -218,6 +218,26 @@ final class TargetInventoryTest {
         assertThat(data.flaws()).isEqualTo(isEmpty ? List.of() : List.of(new Flaw(Cause.NOT_COPIED, "shop")));
     }
 
+    @ParameterizedTest
+    @CsvSource({"EMPTY, 0", "DOCUMENTS, 10"})
+    void anIndexWithoutACopyLacksNoWritesIfAllOfItsDocumentsAreDeleted(SourceView.Content content, long uncopied) {
+        poll(1, new SourceView.Index("shop*", OPEN, source(OPEN, 9).stats(), Set.of(), content, Set.of(), null), null);
+
+        assertThat(data.indices().worst()).extracting(CopiedIndices.Index::uncopied).containsExactly(uncopied);
+    }
+
+    @Test
+    void aWriterThatCannotReachTheSourceDoesNotCountWritesThatWereCopiedAfterTheLastReport() {
+        poll(1, source(OPEN, 9), copy(9));
+        poll(2, source(OPEN, 49), copy(9));
+        restart();
+        var caughtUp = copy(index("copy", true), position(49).with(new Position.Target("copy", 0, 40, Claims.NONE)));
+
+        var afterRestart = inventory.update(null, Map.of("shop", caughtUp), at(60));
+
+        assertThat(afterRestart.indices().worst()).extracting(CopiedIndices.Index::uncopied).containsExactly(0L);
+    }
+
     @Test
     void aWriterThatCannotReachTheSourceKeepsTheLagsAndStillReportsDamage() {
         poll(1, source(OPEN, 9), copy(9));
