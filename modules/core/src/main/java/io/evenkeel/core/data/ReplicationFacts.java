@@ -183,7 +183,7 @@ record ReplicationFacts(Service service, KnownReplication known) {
         var behind = listed.worst()
                 .stream()
                 .filter(index -> index.uncopied() > 0)
-                .sorted(Comparator.comparing(CopiedIndices.Index::uncopied).reversed())
+                .sorted(Comparator.comparingLong(CopiedIndices.Index::uncopied).reversed())
                 .toList();
         if (behind.isEmpty()) {
             return Optional.empty();

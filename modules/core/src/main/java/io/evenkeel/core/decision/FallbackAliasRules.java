@@ -129,7 +129,8 @@ final class FallbackAliasRules {
         if (checkedAt == null) {
             return FallbackAlias.leave(cluster, "the data of " + cluster + " was never compared");
         }
-        return new FallbackAlias(cluster, FallbackAlias.Wish.SET, cluster + " is within the allowed lag of " + active, readAt);
+        return new FallbackAlias(cluster, FallbackAlias.Wish.SET, cluster + " is within the allowed lag of " + active,
+                readAt);
     }
 
     /** Updates what the rules remember about the cluster, and returns why its data cannot be trusted now. */

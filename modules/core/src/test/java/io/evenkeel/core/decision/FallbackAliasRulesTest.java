@@ -456,8 +456,8 @@ class FallbackAliasRulesTest {
         assertThat(fallbackAfter(false, "403")).isEqualTo(
                 new SearchFallback(STANDBY, Availability.UNAVAILABLE, "the fallback alias cannot be set: 403"));
         assertThat(fallbackAfter(null, "401").availability()).isEqualTo(Availability.UNKNOWN);
-        assertThat(fallbackAfter(true, null))
-                .isEqualTo(new SearchFallback(STANDBY, Availability.AVAILABLE, "standby is within the allowed lag of primary"));
+        assertThat(fallbackAfter(true, null)).isEqualTo(
+                new SearchFallback(STANDBY, Availability.AVAILABLE, "standby is within the allowed lag of primary"));
         assertThat(SearchFallback.of(world.state, SEARCH, world.now.plusSeconds(91)).availability())
                 .isEqualTo(Availability.UNKNOWN);
     }

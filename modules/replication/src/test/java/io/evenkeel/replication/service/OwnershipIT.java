@@ -41,7 +41,7 @@ final class OwnershipIT {
 
     @BeforeEach
     void startCluster() throws IOException {
-        cluster = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
+        cluster = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/", exchange -> {
             try (exchange) {
                 exchange.sendResponseHeaders(200, 2);
                 exchange.getResponseBody().write("{}".getBytes(UTF_8));
