@@ -34,7 +34,7 @@ final class InstalledReleaseClientIT {
                       <modelVersion>4.0.0</modelVersion>
                       <groupId>shop</groupId><artifactId>shop</artifactId><version>1</version>
                       <dependencies>
-                        <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId><version>%s</version></dependency>
+                        <dependency><groupId>io.evenkeel</groupId><artifactId>evenkeel-client</artifactId><version>VERSION</version></dependency>
                         <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>4.2.2</version></dependency>
                       </dependencies>
                     </project>
@@ -79,7 +79,7 @@ final class InstalledReleaseClientIT {
 
     /** The local repository starts empty, so it has no parent POM. */
     private void installJava() throws IOException {
-        Files.writeString(home.resolve("pom.xml"), POM.formatted(Product.VERSION));
+        Files.writeString(home.resolve("pom.xml"), POM.replace("VERSION", Product.VERSION));
         Files.writeString(home.resolve("QuickStart.java"), block("java"));
         run("export MAVEN_OPTS=-Dmaven.repo.local=$PWD/repository; " + line("mvn ")
                 + " && mvn -q org.apache.maven.plugins:maven-dependency-plugin:3.9.0:build-classpath -Dmdep.outputFile=jars");
@@ -115,8 +115,8 @@ final class InstalledReleaseClientIT {
 
     private String run(String script) throws IOException {
         var variables = new HashMap<>(site.variables());
-        variables.putAll(
-                Map.of("RELEASE", ROOT.resolve("target/release").toString(), "EVENKEEL_GIT_URL", "file://localhost" + ROOT));
+        variables.putAll(Map.of("RELEASE", ROOT.resolve("target/release").toString(), "EVENKEEL_GIT_URL",
+                "file://localhost" + ROOT));
         String name = "script-" + ++scripts;
         var process = site.processes.start(
                 new ChildCommand(name, List.of("bash", "-ec", script), variables, home, site.processes.log(name)));

@@ -18,6 +18,7 @@ import io.evenkeel.replication.cluster.ReplicatedCluster;
 import io.evenkeel.testkit.elasticsearch.NodeCredentials;
 import io.evenkeel.testkit.kafka.SharedKafka;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;

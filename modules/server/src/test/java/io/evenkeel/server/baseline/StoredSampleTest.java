@@ -131,6 +131,9 @@ final class StoredSampleTest {
         if (document.get("_index").asText().equals(Registry.UNREPLICATED)) {
             return "unreplicated";
         }
+        if (document.get("_id").asText().startsWith("whole-")) {
+            return "partial";
+        }
         return switch (document.get("_id").asText()) {
             case "registry" -> "registry";
             case "services" -> "owners";
