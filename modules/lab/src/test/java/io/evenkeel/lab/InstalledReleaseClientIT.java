@@ -3,6 +3,7 @@ package io.evenkeel.lab;
 import static io.evenkeel.lab.StandaloneSite.patiently;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.text.Product;
 import io.evenkeel.testkit.elasticsearch.Indices;
 import io.evenkeel.testkit.process.ChildCommand;
@@ -66,6 +67,8 @@ final class InstalledReleaseClientIT {
 
         site.useLauncher(home.resolve("evenkeel-" + Product.VERSION + "/evenkeel"));
         site.start();
+        // The first start disarms whatever was armed before it.
+        site.awaitAlert(AlertName.RECORDS_LOST, _ -> true);
         site.succeed("arm shop failover --reason test");
         site.awaitProtected("primary");
         assertAllSearch("primary");

@@ -29,7 +29,9 @@ public record PastEntry(Kind kind, String title, List<String> subjects, Instant 
         INCIDENT, APPROVAL, FAILOVER, SWITCH, DRILL
     }
 
-    /** Returns its place in the history. A move counts from its end, so that it follows its approval. */
+    /**
+     * Returns the time by which the history is sorted. For a move, that is its end, so that it follows its approval.
+     */
     Instant happenedAt() {
         return (kind == Kind.FAILOVER || kind == Kind.SWITCH) && endedAt != null ? endedAt : startedAt;
     }

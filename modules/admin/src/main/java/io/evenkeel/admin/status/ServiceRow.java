@@ -90,7 +90,7 @@ public record ServiceRow(String name, String active, String other, boolean onPri
                 describeMissingWrites(decision, service, active).orElse(null), lastDrill.orElse(null));
     }
 
-    /** After a failover, the number stands until the rewind has counted the unreplicated writes exactly. */
+    /** Describes the missing writes during an outage, and after a failover until the old cluster is rewound. */
     private static Optional<String> describeMissingWrites(DecisionSnapshot decision, Service service,
             ClusterId active) {
         var state = decision.state();

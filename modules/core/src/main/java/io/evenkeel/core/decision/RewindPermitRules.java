@@ -138,7 +138,10 @@ final class RewindPermitRules {
         return comparisons.about(service, move.to(), step.now()).wasCompleteUntilWritten();
     }
 
-    /** Suggests no command, because the report of the writer repeats this reason for a while after it has ended. */
+    /**
+     * Returns why the rewind must wait, or null. The reason suggests no command, because the writer still reports it
+     * for a while after its cause has ended.
+     */
     private @Nullable String findStop(GateContext.ManualSwitch move) {
         var service = move.service().id();
         String hold = findHold(move, move.from());

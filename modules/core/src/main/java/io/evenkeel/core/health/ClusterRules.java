@@ -431,13 +431,14 @@ final class ClusterRules {
     }
 
     /**
-     * Dates an outage no earlier than the last service to a vantage point that has lost its vote. Those that remain may
-     * have been cut off for hours, and the gate {@code catch-up} would excuse all writes of that time.
+     * Moves the start of an outage to the last time that the cluster served a vantage point which has since lost its
+     * vote, if that is later. The remaining vantage points may have been cut off for hours, and the gate
+     * {@code catch-up} would otherwise excuse all writes of that time.
      */
     private Instant afterLostVotes(Instant since) {
         var latest = since;
         for (var vote : ballot.votes()) {
-            var served = vote.isCounted() ? null : findEndOfService(vote.vantage());
+            var served = vote.isCounted() ? null : findLastServedAt(vote.vantage());
             if (served != null && served.isAfter(latest)) {
                 latest = served;
             }
@@ -446,7 +447,7 @@ final class ClusterRules {
     }
 
     /** Returns until when the cluster has served a vantage point that has no vote now, or null if that is unknown. */
-    private @Nullable Instant findEndOfService(String vantage) {
+    private @Nullable Instant findLastServedAt(String vantage) {
         var tally = tally(vantage);
         if (tally == null || !tally.answered()) {
             return null;

@@ -109,10 +109,10 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
             if (stage.isPresent() && (stage.get() == Stage.HEALTHY || stage.get() == Stage.DETECTED)) {
                 stages.remove(Stage.HEALTHY);
             }
-            stage.filter(reached -> reached == Stage.HEALTHY
-                    ? lost.isEmpty()
-                    : wayBackAt == null || past.at().isBefore(wayBackAt))
-                    .ifPresent(reached -> stages.putIfAbsent(reached, after));
+            boolean isBeforeFailback = wayBackAt == null || past.at().isBefore(wayBackAt);
+            if (stage.isPresent() && (stage.get() == Stage.HEALTHY ? lost.isEmpty() : isBeforeFailback)) {
+                stages.putIfAbsent(stage.get(), after);
+            }
             actions += stage.equals(Optional.of(Stage.ACTED)) ? 1 : 0;
             if (past.event() instanceof Notification sent && isPage(sent)
                     && pages.add(sent.incident() + "#" + sent.page())) {

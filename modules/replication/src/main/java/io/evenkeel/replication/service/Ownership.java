@@ -114,6 +114,11 @@ public final class Ownership implements AutoCloseable {
         workers.forEach(RestartingWorker::start);
     }
 
+    /** Returns whether this writer may replicate at all. While it may not, its replication changes no cluster. */
+    boolean mayReplicate() {
+        return mayReplicate.getAsBoolean();
+    }
+
     public boolean owns(ServiceId service) {
         return owned.contains(service.value());
     }
@@ -149,7 +154,7 @@ public final class Ownership implements AutoCloseable {
 
         private Candidate toCandidate(String service) {
             boolean isOwner = owned.contains(service);
-            return mayReplicate.getAsBoolean()
+            return mayReplicate()
                     ? requireNonNull(services.get(service)).toCandidate(isOwner)
                     : new Candidate(false, isOwner);
         }

@@ -18,7 +18,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,7 +50,6 @@ public final class ServiceReplication implements AutoCloseable {
     private final InstantSource clock = InstantSource.system();
     private final TopicReader states;
     private final Ownership ownership;
-    private final BooleanSupplier isAllowed;
     private final List<RestartingWorker> reopenings;
     private final Thread thread;
 
@@ -72,11 +70,9 @@ public final class ServiceReplication implements AutoCloseable {
      * Starts the background threads immediately. The topic {@code service-states} must exist.
      *
      * @param quiet how long a cluster must have received no writes before it is rewound
-     * @param isAllowed while it is false, no cluster is changed
      */
     public ServiceReplication(ReplicatedService service, Ownership ownership, KafkaSettings kafka, Topics topics,
-            EventSerdes serdes, Duration quiet, BooleanSupplier isAllowed) {
-        this.isAllowed = isAllowed;
+            EventSerdes serdes, Duration quiet) {
         this.service = service;
         this.quiet = quiet;
         this.ownership = ownership;
@@ -108,7 +104,7 @@ public final class ServiceReplication implements AutoCloseable {
         // without delay.
         var worker =
                 RestartingWorker.repeating("reopening-" + service.id() + "-" + cluster, CopyReopener.INTERVAL, () -> {
-                    if (isAllowed.getAsBoolean()) {
+                    if (ownership.mayReplicate()) {
                         reopening.tryToFinishAbandoned(!mayCloseCopiesIn(cluster));
                     }
                 });
@@ -182,7 +178,7 @@ public final class ServiceReplication implements AutoCloseable {
 
     private void advance() throws InterruptedException {
         var seen = newest;
-        if (isAllowed.getAsBoolean() && ownership.owns(service.id()) && seen != null
+        if (ownership.mayReplicate() && ownership.owns(service.id()) && seen != null
                 && service.service().uses(seen.status().active())) {
             turnTo(seen.status());
         } else {

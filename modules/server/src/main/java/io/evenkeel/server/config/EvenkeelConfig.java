@@ -86,10 +86,13 @@ public record EvenkeelConfig(Kafka kafka, Registry registry, List<Vantage> vanta
     public Optional<String> explain(Throwable failure) {
         // Other exceptions that wrap a timeout say whether a change was stored, which must not be lost.
         boolean isRead = failure instanceof ReadFailedException || failure instanceof KafkaException;
-        if (embedded().isPresent()) {
-            return embedded().filter(_ -> isRead).map(Standalone::explainFailedRead);
+        if (!isRead) {
+            return Optional.empty();
         }
-        return KafkaFailures.isTimeout(failure) && isRead
+        if (embedded().isPresent()) {
+            return embedded().map(Standalone::explainFailedRead);
+        }
+        return KafkaFailures.isTimeout(failure)
                 ? Optional.of(KafkaFailures.text(failure) + ". Check kafka.bootstrapServers and security.protocol")
                 : Optional.empty();
     }

@@ -14,7 +14,10 @@ import io.evenkeel.topology.run.Changelogs;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 
-/** The Kafka and the registry that the configuration names. Others use them too, so no client of theirs is touched. */
+/**
+ * The Kafka cluster and the schema registry that the configuration names. Other programs use them too, so a start
+ * neither fences producers nor removes consumers from their groups.
+ */
 record ExternalKafka(EvenkeelConfig config, GenerationFile generationFile) implements StandaloneKafka {
 
     /** Waits for the topics and the schemas without a time limit. The start pages if that takes too long. */
@@ -48,7 +51,7 @@ record ExternalKafka(EvenkeelConfig config, GenerationFile generationFile) imple
 
     @Override
     public void markInitialized() {
-        // The pipeline publishes its policy, which is the mark.
+        // The topics count as initialized once the pipeline has published its policy.
     }
 
     @Override

@@ -228,7 +228,8 @@ public final class StandaloneProcess {
     }
 
     /**
-     * Resolves the alert about the empty start once an operator arms Evenkeel, which shows that they have seen it.
+     * Resolves the alert about a start without state once an operator arms Evenkeel, which shows that they have seen
+     * it.
      */
     private void awaitArming(AdminSession session, EventPublisher publisher) throws InterruptedException {
         while (!signal.await(CHECK_ARMING_EVERY)) {

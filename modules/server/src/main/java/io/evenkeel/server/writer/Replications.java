@@ -66,7 +66,7 @@ final class Replications implements AutoCloseable {
         members = services.stream()
                 .map(service -> new Member(service,
                         new ServiceReplication(service, ownership, settings.kafka(), settings.topics(), serdes,
-                                quiet(service.service()), mayReplicate)))
+                                quiet(service.service()))))
                 .toList();
         for (var member : members) {
             var id = member.service.id();

@@ -5,7 +5,6 @@ import io.evenkeel.core.data.Strictness;
 import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.remedy.Remedy;
-import java.util.Optional;
 
 /** Gates that check whether the cluster that would get the traffic has the data and accepts writes. */
 final class DataGates {
@@ -19,10 +18,11 @@ final class DataGates {
         var data = move.state().comparisons().about(move.service(), move.to(), move.now());
         var verdict = data.judge(strictness(move));
         if (verdict.allowsMove()) {
-            var missing = move.state().cluster(move.from()).state().failsSearches()
-                    ? data.describeMissingWrites()
-                    : Optional.<String>empty();
-            return GateAnswer.yes(GateName.CATCH_UP, verdict.detail() + missing.map(". "::concat).orElse(""));
+            String detail = verdict.detail();
+            if (move.state().cluster(move.from()).state().failsSearches()) {
+                detail += data.describeMissingWrites().map(". "::concat).orElse("");
+            }
+            return GateAnswer.yes(GateName.CATCH_UP, detail);
         }
         String found = verdict.detail();
         var answer = GateAnswer.notYet(GateName.CATCH_UP, found.substring(0, Math.min(found.length(), LONGEST_FINDING))

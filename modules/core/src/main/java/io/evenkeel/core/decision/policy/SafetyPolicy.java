@@ -129,10 +129,6 @@ public record SafetyPolicy(Limits limits, Storm storm, CircuitBreaker circuitBre
                 new TreeSet<>(next), quorum);
     }
 
-    public SafetyPolicy with(Quorum next) {
-        return new SafetyPolicy(limits, storm, circuitBreaker, facts, replaceCoolDown, rebuildWithin, approval, next);
-    }
-
     /** Returns the quorum that must confirm a failure before this action. */
     public Quorum quorumFor(Action action) {
         return approval.contains(action) ? quorum() : Quorum.CONFIGURED;

@@ -40,9 +40,9 @@ public record Ballot(List<Vote> votes, int majority, int zonesNeeded) {
 
     /** Like {@link #of(List)}, for any quorum. {@code reports} selects the vantage points that have a vote. */
     public static Ballot of(List<Vote> votes, Quorum quorum, Predicate<Vote> reports) {
-        var reporting = votes.stream().filter(reports).toList();
-        int majority = quorum.majority(votes.size(), reporting.size());
-        long zones = (quorum == Quorum.REPORTING ? reporting : votes).stream().map(Vote::zone).distinct().count();
+        var eligible = quorum == Quorum.REPORTING ? votes.stream().filter(reports).toList() : votes;
+        int majority = quorum.majority(votes.size(), eligible.size());
+        long zones = eligible.stream().map(Vote::zone).distinct().count();
         return new Ballot(List.copyOf(votes), majority, majority > 1 && zones > 1 ? 2 : 1);
     }
 
