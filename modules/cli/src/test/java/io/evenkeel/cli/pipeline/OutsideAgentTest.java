@@ -16,9 +16,11 @@ import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.health.HealthInput;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.Vote;
+import io.evenkeel.core.probe.ClusterView;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.ProbeResult;
 import io.evenkeel.core.probe.ProbeSource;
+import io.evenkeel.core.probe.Proof;
 import io.evenkeel.server.doctor.PipelineChecks;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,7 +51,7 @@ final class OutsideAgentTest {
     @TempDir
     private Path directory;
     private long counter;
-    private boolean isOutsideUnreliable;
+    private Vote.State outsideVote = Vote.State.UP;
 
     private void start(String decision) throws IOException {
         pipeline = new InMemoryPipeline(directory, """
@@ -82,10 +84,14 @@ final class OutsideAgentTest {
     }
 
     private void report(Vantage vantage, ClusterId cluster, boolean serves) {
-        String doubt = isOutsideUnreliable && vantage.equals(OUTSIDE) ? "its reference targets fail" : null;
+        var vote = vantage.equals(OUTSIDE) ? outsideVote : Vote.State.UP;
+        String doubt = vote == Vote.State.UNRELIABLE ? "its reference targets fail" : null;
+        var view = vote == Vote.State.CANNOT_JUDGE && !serves
+                ? new ClusterView(3, 0, Proof.OBSERVER, ClusterView.HealthStatus.UNKNOWN, ClusterView.Master.UNKNOWN,
+                        "the name does not resolve")
+                : FakeAgent.view(serves);
         var source = new ProbeSource(vantage.name(), vantage.zone(), "test", "boot", ++counter, doubt);
-        pipeline.publish(TOPICS.probeResults(),
-                new ProbeResult.ClusterProbed(cluster, source, FakeAgent.view(serves), TIMING));
+        pipeline.publish(TOPICS.probeResults(), new ProbeResult.ClusterProbed(cluster, source, view, TIMING));
     }
 
     private FleetStatus status() {
@@ -94,8 +100,8 @@ final class OutsideAgentTest {
 
     /** Lets time pass in which this host cannot reach the primary, and the outside agent has no vote. */
     private void loseOutsideVote(Vote.State how) {
-        isOutsideUnreliable = how == Vote.State.UNRELIABLE;
-        pass(200, isOutsideUnreliable ? Map.of(OWN, false, OUTSIDE, false) : Map.of(OWN, false));
+        outsideVote = how;
+        pass(200, how == Vote.State.SILENT ? Map.of(OWN, false) : Map.of(OWN, false, OUTSIDE, false));
     }
 
     private Optional<AlertRow> findRequestForApproval() {
@@ -126,7 +132,7 @@ final class OutsideAgentTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SILENT", "UNRELIABLE"})
+    @EnumSource(names = {"SILENT", "UNRELIABLE", "CANNOT_JUDGE"})
     void anAgentThatLosesItsVoteAfterItHasVotedBlocksNoApprovedFailover(Vote.State how) throws IOException {
         start("");
         pass(30, Map.of(OWN, false, OUTSIDE, false));
@@ -140,7 +146,7 @@ final class OutsideAgentTest {
 
     /** The gate {@code catch-up} assumes that a cluster has accepted no writes since its outage began. */
     @ParameterizedTest
-    @CsvSource({"SILENT, 0", "SILENT, 120", "UNRELIABLE, 0", "UNRELIABLE, 120"})
+    @CsvSource({"SILENT, 0", "SILENT, 120", "UNRELIABLE, 0", "UNRELIABLE, 120", "CANNOT_JUDGE, 0", "CANNOT_JUDGE, 120"})
     void anOutageBeginsOnlyWhenThePrimaryStopsServingTheAgent(Vote.State how, int cutOffFor) throws IOException {
         start("");
         pass(cutOffFor, Map.of(OWN, false, OUTSIDE, true));

@@ -459,8 +459,11 @@ final class ClusterRules {
         if (exclusion == null) {
             return tally.newest().observedAt();
         }
+        if (exclusion.vote() == Vote.State.CANNOT_JUDGE) {
+            return hasAwaitedLostVote() ? tally.newest().observedAt() : null;
+        }
         var known = health.vantageTable().get(vantage);
-        if (known == null || exclusion.vote() != Vote.State.UNRELIABLE) {
+        if (known == null) {
             return null;
         }
         return switch (known.state()) {
@@ -468,6 +471,11 @@ final class ClusterRules {
             case VOTING -> tally.newest().observedAt();
             case JOINING, SILENT -> null;
         };
+    }
+
+    /** Returns whether the remaining votes would have decided earlier, so that another one was lost only now. */
+    private boolean hasAwaitedLostVote() {
+        return agreed(ClusterCounts::failing, failureThreshold + 1);
     }
 
     private String newestSummary() {
