@@ -1,5 +1,7 @@
 package io.evenkeel.cli;
 
+import static java.util.Objects.requireNonNull;
+
 import io.evenkeel.admin.FleetView;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
@@ -21,9 +23,9 @@ public record WriteBlockNote(ServiceId service, ClusterId cluster, BlockState st
         var notes = new ArrayList<WriteBlockNote>();
         for (var service : services) {
             var status = fleet.service(service.id()).orElse(null);
-            if (status != null && status.writeBlock() != null && status.writeBlock() != BlockState.NONE) {
+            if (status != null && status.hasWriteBlock()) {
                 var passive = status.active().equals(service.primary()) ? service.standby() : service.primary();
-                notes.add(new WriteBlockNote(service.id(), passive, status.writeBlock()));
+                notes.add(new WriteBlockNote(service.id(), passive, requireNonNull(status.writeBlock())));
             }
         }
         return notes;

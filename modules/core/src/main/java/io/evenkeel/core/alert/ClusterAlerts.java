@@ -362,13 +362,15 @@ final class ClusterAlerts {
         var move = state.moves().get(service.id().value());
         var own = state.clusters().get(cluster.value());
         boolean movedInOutage = move != null && own != null && move.at().isAfter(own.firstFailureAt());
+        boolean moveUnblocks = active.equals(cluster) && status != null && status.hasWriteBlock();
+        var readOnly = moveUnblocks ? Optional.<String>empty() : state.comparisons().describeReadOnly(service, other);
         return new ServiceUse(service.id(), other, known == null ? ClusterState.UNKNOWN : known.state(),
                 active.equals(cluster), hasFailedOver(service, status) || movedInOutage,
                 move != null && move.proved() && state.comparisons().checks().describeFailure(service, other).isEmpty(),
                 Boolean.TRUE.equals(state.fallbackAliases().get(key(service.id(), other))) && known != null
                         && !known.isLost(),
-                state.allowsSwitch(service.id()), decision(service, cluster),
-                state.comparisons().describeReadOnly(service, other), describeCaveats(service, other, known, own),
+                state.allowsSwitch(service.id()), decision(service, cluster), readOnly,
+                describeCaveats(service, other, known, own),
                 state.comparisons().outages().countRecoveries(cluster, step.now().minus(RELAPSE_WITHIN)) > 1,
                 Optional.ofNullable(step.policy().clientUrls().get(cluster)));
     }

@@ -136,6 +136,10 @@ record ClusterTexts(KnownCluster cluster, List<ServiceUse> uses, Instant now) {
                 .flatMap(use -> use.caveats().stream())
                 .limit(MAX_CAVEATS)
                 .forEach(lines::add);
+        served.stream()
+                .flatMap(use -> use.readOnly().map(why -> use.other() + " would reject writes: " + why).stream())
+                .limit(MAX_CAVEATS)
+                .forEach(lines::add);
         lines.add(reason());
         return AlertText.of(
                 plan.title(

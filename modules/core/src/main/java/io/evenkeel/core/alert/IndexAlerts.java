@@ -4,8 +4,8 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.data.Comparisons;
-import io.evenkeel.core.decision.event.BlockState;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
 import java.util.Objects;
@@ -80,16 +80,24 @@ final class IndexAlerts {
                             "Writes to service " + service.id() + " would fail on " + passive
                                     + ": an index has a write block",
                             new Remedy.CheckFailover(service.id()), block.orElseThrow(),
-                            "The index receives no new data either. Remove the block"));
+                            "The index receives no new data either. Remove the block", offerUnblock()));
         } else if (refusal.isEmpty()) {
             alerts.resolve(name, service.id(), "no index of " + service.id() + " is known to refuse writes");
         }
     }
 
+    private String offerUnblock() {
+        var status = state.services().get(service.id().value());
+        if (status == null || !status.mayHaveForgottenWriteBlock()) {
+            return "";
+        }
+        return "If an earlier switch or failover has set it: " + CommandLine.of(new Remedy.Unblock(service.id()));
+    }
+
     /** Returns empty if the passive cluster has failed, or if the block is Evenkeel's own. */
     private Optional<String> describeBlockOfPassive() {
         var status = state.services().get(service.id().value());
-        boolean isOwn = status != null && status.writeBlock() != null && status.writeBlock() != BlockState.NONE;
+        boolean isOwn = status != null && status.hasWriteBlock();
         if (isOwn || !alerts.works(passive)
                 || state.open().contains(CleanupAlerts.writeBlock(service.id().value(), passive))) {
             return Optional.empty();

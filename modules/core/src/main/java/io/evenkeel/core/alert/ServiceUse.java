@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
  * @param fallsBack whether the other cluster has the fallback alias and no outage
  * @param allowsSwitch whether all gates allow a planned switch to the passive cluster
  * @param decision the decision on a failover away from this cluster
- * @param readOnly why the other cluster rejects writes
+ * @param readOnly why the other cluster rejects writes; empty for a block that a move there removes
  * @param caveats what is wrong with the other cluster, or a note that its data is not checked
  * @param keepsFailing whether this cluster has recently failed and recovered several times
  * @param url the URL at which applications reach this cluster

@@ -33,7 +33,7 @@ public enum BlockDuty {
             return wanted == null ? LEAVE : CLEAR;
         }
         return switch (wanted) {
-            case NONE -> CLEAR;
+            case NONE -> status.mayHaveForgottenWriteBlock() ? WATCH : CLEAR;
             case null -> WATCH;
             case PAUSED -> WATCH;
             case SWITCH, FENCE, RESTORED_FENCE -> BLOCK;

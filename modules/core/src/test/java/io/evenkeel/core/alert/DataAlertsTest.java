@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class DataAlertsTest {
@@ -685,6 +686,29 @@ class DataAlertsTest {
 
         assertThat(named(AlertName.INDEX_READ_ONLY)).extracting(Alert::severity)
                 .containsExactly(Alert.Severity.WARN, Alert.Severity.PAGE);
+    }
+
+    @Test
+    void aWriteBlockThatEvenkeelMayHaveForgottenNamesTheCommandThatRemovesIt() {
+        moveTo(STANDBY);
+        IntStream.range(0, 2).forEach(_ -> check(new IndexCheck(PRIMARY, null, BLOCK)));
+
+        assertThat(named(AlertName.INDEX_READ_ONLY).getLast().lines())
+                .anyMatch(line -> line.contains("evenkeel switch search --unblock"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, true", "SWITCH, false", "FENCE, false"})
+    void thePageOfAnOutageNamesAWriteBlockThatAFailoverWouldNotRemove(BlockState own, boolean isNamed) {
+        apply(new AlertInput.ServiceMoved(
+                new ServiceStatus(SEARCH.id(), PRIMARY, new ServicePhase.Stable(), now, 1).withWriteBlock(own)));
+        check(new IndexCheck(STANDBY, null, BLOCK));
+
+        cluster(PRIMARY, ClusterState.FAILED);
+        tickFor(30);
+
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines().contains("standby would reject writes: " + BLOCK))
+                .isEqualTo(isNamed);
     }
 
     @Test

@@ -18,6 +18,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
 import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
+import io.evenkeel.core.decision.state.DecisionState;
 import io.evenkeel.core.facts.DataComparison;
 import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.IndexData;
@@ -252,6 +253,17 @@ class FenceTest {
         world.later(1)
                 .apply(new DecisionInput.TrafficChecked(new TrafficCheck(SERVICE, Duration.ZERO, cluster.value(),
                         cluster.value(), true, List.of(), List.of())));
+    }
+
+    @Test
+    void aBlockFromBeforeALossOfTheStateStaysOnlyWhileItsClusterIsPassive() {
+        failOverAndReturn();
+        world.state = new DecisionState(_ -> 0);
+
+        route53Selects(STANDBY);
+
+        assertThat(BlockDuty.of(SEARCH, status(), PRIMARY)).isEqualTo(BlockDuty.WATCH);
+        assertThat(BlockDuty.of(SEARCH, status(), STANDBY)).isEqualTo(BlockDuty.CLEAR);
     }
 
     @Test

@@ -88,6 +88,19 @@ public record ServiceStatus(ServiceId service, ClusterId active, ServicePhase ph
         return phase instanceof ServicePhase.Switching;
     }
 
+    /** Returns whether the passive cluster has a write block that Evenkeel knows of, or should have one. */
+    public boolean hasWriteBlock() {
+        return writeBlock != null && writeBlock != BlockState.NONE;
+    }
+
+    /**
+     * Returns whether a write block in the passive cluster may come from a move before Evenkeel lost its state. Clients
+     * may still use that cluster, so only an operator or a move of the traffic removes such a block.
+     */
+    public boolean mayHaveForgottenWriteBlock() {
+        return move == null;
+    }
+
     /** Returns a description such as {@code search runs on primary and switches to standby}. */
     public String describe() {
         return service + " runs on " + active
