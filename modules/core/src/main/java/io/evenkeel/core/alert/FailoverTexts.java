@@ -108,8 +108,6 @@ record FailoverTexts(boolean isMoving, String sentence, String shortSentence, Li
                     List.of(new Remedy.Switch(use.service(), use.other())));
         }
         if (lasting.isEmpty()) {
-            // Suggest holding the cluster, because a hold on the service would also stop its searches from falling
-            // back.
             lines.add("To keep traffic on " + failed.cluster() + ": "
                     + CommandLine.of(new Remedy.Hold(Subject.of(failed.cluster()))));
             String move = "Traffic moves to " + use.other() + " " + decision.when(now);

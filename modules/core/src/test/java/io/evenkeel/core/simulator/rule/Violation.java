@@ -3,7 +3,7 @@ package io.evenkeel.core.simulator.rule;
 /**
  * A broken rule.
  *
- * @param rule its number, 1 to 10; see docs/understand/architecture.md
+ * @param rule its number in docs/understand/architecture.md
  * @param name short text of the rule
  * @param what how it was broken
  */
