@@ -34,6 +34,7 @@ final class StandaloneLostStateFaultIT {
         assertThat(Indices.send(site.primary.url(), "PUT", "/shop/_doc/stale", "{}").statusCode()).isEqualTo(403);
 
         site.succeed("switch shop --unblock --reason moved");
+        site.succeed("release * --id direction-unknown --reason checked");
         Indices.call(site.standby.url(), "PUT", "/shop/_doc/current", "{}");
         patiently().until(() -> ids(site.primary).contains("current"));
     }
