@@ -11,7 +11,7 @@ jobs:
   # These jobs use the runner's JDK 25, and no cache that another workflow could have written.
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 300
+    timeout-minutes: 360
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
