@@ -34,7 +34,8 @@ final class StandaloneLostStateFaultIT {
         assertThat(Indices.send(site.primary.url(), "PUT", "/shop/_doc/stale", "{}").statusCode()).isEqualTo(403);
 
         site.succeed("switch shop --unblock --reason moved");
-        site.succeed("release * --id direction-unknown --reason checked");
+        site.succeed("release * --id direction-unknown --by ann --reason checked");
+        site.succeed("rewind shop --yes");
         Indices.call(site.standby.url(), "PUT", "/shop/_doc/current", "{}");
         patiently().until(() -> ids(site.primary).contains("current"));
     }
