@@ -45,6 +45,7 @@ final class LifecycleHandover implements AutoCloseable {
     private final Task on = new Task();
     private final Task off = new Task();
     private boolean hasRemovedTemplates;
+    private boolean hasNotedPolicies;
 
     /** @param isStable whether a recent routing state confirms the active cluster */
     LifecycleHandover(ReplicatedService service, ClusterId active, BooleanSupplier isStable, InstantSource clock) {
@@ -57,6 +58,7 @@ final class LifecycleHandover implements AutoCloseable {
     }
 
     private List<String> switchOn() throws ClusterException {
+        hasNotedPolicies = !clusters.source().store().readLifecycles().indices().isEmpty();
         if (!hasRemovedTemplates) {
             // The template of an aborted creation would keep the policy away from the next generation of a stream.
             new TemporaryTemplates(clusters.source()).removeLeftovers(service.selection()::includes,
@@ -114,8 +116,8 @@ final class LifecycleHandover implements AutoCloseable {
                 problems = attempt.send();
             } catch (ClusterException failed) {
                 boolean isTransient = Failure.of(failed).effect() == FailureCode.Effect.RETRY;
-                // A cluster that is down runs no policy, and has its own alert.
-                if (!isTransient || (isActive && !hasSucceeded)) {
+                // A cluster that is down has its own alert. It matters here only if a policy is known to wait for it.
+                if (!isTransient || (isActive && hasNotedPolicies && !hasSucceeded)) {
                     problems = List
                             .of("failed to switch the policies " + (isActive ? "on: " : "off: ") + failed.getMessage());
                 }
