@@ -42,7 +42,9 @@ check 'a command calls the simulated AWS, whatever its shell has' accepted \
   env -u AWS_ACCESS_KEY_ID AWS_REGION=eu-west-1 ./evenkeel alerts send-test sns
 # Exit code 1 only means that an alert from the start of the lab still fires.
 check 'status' '^primary  *HEALTHY' sh -c './evenkeel status --all || [ $? = 1 ]'
-check 'the standby is readable' '"count":1' curl -fs "$SEARCH_STANDBY_URL/evenkeel-readable-$SEARCH_SERVICE/_count"
+# The clients send this request. A count of 1 would mean that the fallback alias has expired.
+check 'the standby is readable' '"count":2' \
+  curl -fs "$SEARCH_STANDBY_URL/evenkeel-readable-$SEARCH_SERVICE/_count?q=evenkeel_fallback:%22$SEARCH_SERVICE%22"
 check 'a reason survives the C locale' größe env -u HOME LC_ALL=C sh -c \
   './evenkeel alerts silence standby --reason größe --for 1m >/dev/null && { ./evenkeel status || [ $? = 1 ]; }'
 check 'kcat lists the topics' evenkeel.node-transitions.v1 kcat -L -b "$EVENKEEL_BOOTSTRAP_SERVERS"
