@@ -362,8 +362,9 @@ final class ClusterAlerts {
         var move = state.moves().get(service.id().value());
         var own = state.clusters().get(cluster.value());
         boolean movedInOutage = move != null && own != null && move.at().isAfter(own.firstFailureAt());
-        boolean moveUnblocks = active.equals(cluster) && status != null && status.hasWriteBlock();
-        var readOnly = moveUnblocks ? Optional.<String>empty() : state.comparisons().describeReadOnly(service, other);
+        var readOnly = status != null && active.equals(cluster)
+                ? describeReadOnlyAfterMove(service, status)
+                : state.comparisons().describeReadOnly(service, other);
         return new ServiceUse(service.id(), other, known == null ? ClusterState.UNKNOWN : known.state(),
                 active.equals(cluster), hasFailedOver(service, status) || movedInOutage,
                 move != null && move.proved() && state.comparisons().checks().describeFailure(service, other).isEmpty(),
@@ -373,6 +374,19 @@ final class ClusterAlerts {
                 describeCaveats(service, other, known, own),
                 state.comparisons().outages().countRecoveries(cluster, step.now().minus(RELAPSE_WITHIN)) > 1,
                 Optional.ofNullable(step.policy().clientUrls().get(cluster)));
+    }
+
+    /** Describes why the passive cluster would still reject writes after a move, which removes Evenkeel's own block. */
+    private Optional<String> describeReadOnlyAfterMove(Service service, ServiceStatus status) {
+        var passive = service.other(status.active());
+        var followers = state.comparisons().agents().describeFollowers(service, passive);
+        if (followers.isPresent() || status.hasWriteBlock()) {
+            return followers;
+        }
+        var block = state.comparisons().checks().describeWriteBlock(service, passive);
+        return status.mayHaveForgottenWriteBlock()
+                ? block.map(found -> found + ". The move removes the block only if Evenkeel has set it")
+                : block;
     }
 
     /** @param left the cluster that traffic would move away from */

@@ -14,6 +14,7 @@ import io.evenkeel.core.decision.event.BlockState;
 import io.evenkeel.core.decision.event.Readiness;
 import io.evenkeel.core.decision.event.ServicePhase;
 import io.evenkeel.core.decision.event.ServiceStatus;
+import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.decision.policy.DirectIndex;
@@ -698,17 +699,19 @@ class DataAlertsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NONE, true", "SWITCH, false", "FENCE, false"})
-    void thePageOfAnOutageNamesAWriteBlockThatAFailoverWouldNotRemove(BlockState own, boolean isNamed) {
+    @CsvSource({"NONE, true, ''", "NONE, false, '. The move removes the block only if Evenkeel has set it'",
+            "SWITCH, true,", "FENCE, true,"})
+    void thePageOfAnOutageNamesAWriteBlockThatAFailoverMayNotRemove(BlockState own, boolean knowsMove, String doubt) {
         apply(new AlertInput.ServiceMoved(
-                new ServiceStatus(SEARCH.id(), PRIMARY, new ServicePhase.Stable(), now, 1).withWriteBlock(own)));
+                new ServiceStatus(SEARCH.id(), PRIMARY, new ServicePhase.Stable(), now, 1).withWriteBlock(own)
+                        .withMove(knowsMove ? new TrafficMove(now, true) : null)));
         check(new IndexCheck(STANDBY, null, BLOCK));
 
         cluster(PRIMARY, ClusterState.FAILED);
         tickFor(30);
 
-        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines().contains("standby would reject writes: " + BLOCK))
-                .isEqualTo(isNamed);
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines()).filteredOn(line -> line.contains(BLOCK))
+                .isEqualTo(doubt == null ? List.of() : List.of("standby would reject writes: " + BLOCK + doubt));
     }
 
     @Test
