@@ -108,7 +108,10 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
         if (blocks.isEmpty()) {
             return session.cluster() + " has no index to block, apart from logs";
         }
-        var names = entries.stream().filter(entry -> !entry.onlyAppends()).map(DirectIndex::name).toList();
+        var names = entries.stream()
+                .filter(entry -> !entry.onlyAppends())
+                .map(entry -> entry.pattern().describe())
+                .toList();
         return session.cluster() + " rejects writes to " + String.join(", ", names)
                 + (entries.stream().anyMatch(DirectIndex::isReplicated) ? ", apart from logs" : "");
     }

@@ -210,7 +210,7 @@ public record OperationPlan(GateContext.@Nullable Manual context, Instruction.St
         var logs = new ArrayList<String>();
         for (var entry : requireNonNull(move.service().direct()).entries()) {
             (entry.onlyAppends() || appendOnly.contains(entry.pattern().inclusion()) ? logs : blocked)
-                    .add(entry.name());
+                    .add(entry.pattern().describe());
         }
         var lines = new ArrayList<String>();
         if (!blocked.isEmpty()) {

@@ -118,6 +118,7 @@ class ManualSwitchTest {
     @Test
     void thePlanNamesTheIndicesWhoseWritersMustRetry() {
         var entries = DirectIndices.of(DirectIndex.replicated("orders", DecisionPolicy.MAX_LAG),
+                DirectIndex.replicated("shop-*,-shop-a,-shop-tmp-*", DecisionPolicy.MAX_LAG),
                 new DirectIndex("logs-*", null, DecisionPolicy.MAX_LAG, false, true));
         world = new DecisionWorld(
                 DecisionPolicy.defaults("r1", List.of(new DecisionPolicy.Service(SERVICE, PRIMARY, STANDBY, entries)))
@@ -125,7 +126,7 @@ class ManualSwitchTest {
         world.hold("search");
 
         assertThat(world.plan(switchTo(STANDBY)).warnings()).contains(
-                "Writers to orders get HTTP 403 until they reach standby, and must retry.",
+                "Writers to orders, shop-* (except shop-a, shop-tmp-*) get HTTP 403 until they reach standby, and must retry.",
                 "The logs in logs-* are not blocked. The rewind carries their last lines over to standby.");
     }
 

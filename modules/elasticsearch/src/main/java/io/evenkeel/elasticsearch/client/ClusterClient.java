@@ -14,6 +14,7 @@ import io.evenkeel.elasticsearch.Deadline;
 import io.evenkeel.elasticsearch.UnreadableResponseException;
 import io.evenkeel.elasticsearch.auth.RequestCredentials;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.nio.channels.ClosedSelectorException;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
+import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.client5.http.impl.async.CloseableHttpAsyncClient;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.client5.http.ssl.DefaultHostnameVerifier;
@@ -280,8 +282,15 @@ public final class ClusterClient implements AutoCloseable {
                         "a response of " + name + " is larger than " + (maxResponseBytes >> 20) + " MiB", failed);
             }
             throw new ClusterException(ClusterException.Kind.UNAVAILABLE, name,
-                    name + " does not respond: " + failed.getMessage(), failed);
+                    name + " does not respond: " + describe(failed), failed);
         }
+    }
+
+    /** The message of a response timeout is only its length, such as {@code 30 SECONDS}. */
+    private static String describe(IOException failed) {
+        return failed instanceof SocketTimeoutException && !(failed instanceof ConnectTimeoutException)
+                ? "the request has timed out after " + RESPONSE_TIMEOUT.toSeconds() + " s"
+                : String.valueOf(failed.getMessage());
     }
 
     private static boolean isTooLarge(IOException failed) {

@@ -86,6 +86,11 @@ public record IndexPattern(String inclusion, List<String> exclusions) {
         return exclusions.isEmpty() ? inclusion : inclusion + ",-" + String.join(",-", exclusions);
     }
 
+    /** Returns a text such as {@code shop-* (except shop-tmp-*)}, which stays readable in a list with commas. */
+    public String describe() {
+        return exclusions.isEmpty() ? inclusion : inclusion + " (except " + String.join(", ", exclusions) + ")";
+    }
+
     /** Returns whether this pattern selects the index, by its own name or by one of its aliases. */
     public boolean selects(String index, Collection<String> aliases) {
         return !excludes(index) && (includes(index) || aliases.stream().anyMatch(this::includes));
