@@ -439,6 +439,7 @@ def the_result_and_the_history_name_who_approved(page):
     expect(result).to_contain_text("shop is served by standby")
     expect(result).to_contain_text("DONE")
     expect(result).to_contain_text("approved by operator")
+    expect(result).to_contain_text("At the decision: standby/")
     expect(result).to_be_in_viewport()
     look(page, "standalone-result")
     go_home(page)

@@ -5,6 +5,7 @@ import io.evenkeel.admin.past.Approval;
 import io.evenkeel.core.action.Action;
 import io.evenkeel.core.action.ActionOutcome;
 import io.evenkeel.core.action.Command;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.Labels;
 import io.evenkeel.core.cluster.ClusterId;
@@ -12,6 +13,7 @@ import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.decision.event.ActionVerdict;
 import io.evenkeel.core.decision.event.Decision;
 import io.evenkeel.core.decision.event.FailoverTransition;
+import io.evenkeel.core.decision.event.GateAnswer;
 import io.evenkeel.core.decision.event.OperationProgress;
 import io.evenkeel.core.decision.event.OperationStep;
 import io.evenkeel.core.decision.event.Stop;
@@ -119,6 +121,7 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
                 timeline.add(new Entry(after, "Page", sent.title()));
             }
             entry(past.event(), after).ifPresent(timeline::add);
+            describeData(past.event()).ifPresent(data -> timeline.add(new Entry(after, "Data", data)));
         }
         var milestones =
                 stages.entrySet().stream().map(reached -> new Milestone(reached.getKey(), reached.getValue())).toList();
@@ -202,6 +205,18 @@ public record RecoveryTimeline(List<Milestone> stages, int pages, int actions, L
                 Stage.ACTED;
             default -> null;
         });
+    }
+
+    /** Returns what the new cluster had when a move was decided. Later, replication no longer shows what it lacked. */
+    private static Optional<String> describeData(Object event) {
+        if (!(event instanceof ActionVerdict verdict) || verdict.verdict() != Verdict.ACT) {
+            return Optional.empty();
+        }
+        return verdict.gates()
+                .stream()
+                .filter(gate -> gate.gate() == GateName.CATCH_UP)
+                .map(GateAnswer::detail)
+                .findFirst();
     }
 
     private static Optional<Entry> entry(Object event, Duration after) {

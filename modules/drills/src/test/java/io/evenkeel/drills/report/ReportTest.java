@@ -3,7 +3,12 @@ package io.evenkeel.drills.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.evenkeel.admin.PastEvent;
+import io.evenkeel.core.action.Action;
+import io.evenkeel.core.action.GateName;
 import io.evenkeel.core.cluster.ClusterId;
+import io.evenkeel.core.decision.event.ActionVerdict;
+import io.evenkeel.core.decision.event.GateAnswer;
+import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.drill.DrillRun;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
@@ -21,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -101,6 +107,21 @@ class ReportTest {
         assertThat(RecoveryTimeline.of(events, Set.of("primary", "standby"), FAULT, null).stages())
                 .extracting(RecoveryTimeline.Milestone::stage)
                 .containsExactly(RecoveryTimeline.Stage.DETECTED);
+    }
+
+    @Test
+    void theTimelineSaysWhatTheStandbyLackedWhenTheFailoverWasDecided() {
+        String missing = "standby lacks at least 40 writes, in orders";
+        var gates = List.of(GateAnswer.yes(GateName.HOLD, "no hold"), GateAnswer.yes(GateName.CATCH_UP, missing));
+        var events = Stream.of(Verdict.WAIT, Verdict.ACT)
+                .map(verdict -> new PastEvent(FAULT,
+                        new ActionVerdict("incident", "shop", Action.FAIL_OVER, verdict, "a reason", gates, FAULT, 1,
+                                "r1")))
+                .toList();
+
+        assertThat(RecoveryTimeline.of(events, Set.of("shop"), FAULT, null).timeline())
+                .extracting(RecoveryTimeline.Entry::text)
+                .containsExactly("shop: WAIT, a reason", "shop: ACT, a reason", missing);
     }
 
     @Test

@@ -44,10 +44,12 @@ function outcome(decisions, approvals) {
   const { subject, at } = outcomeOf(decisions);
   const service = state.parts[`service/${subject}`];
   const approval = approvals.findLast((each) => each.subject === subject);
+  const data = decisions.findLast(({ verdict }) => verdict === 'ACT')?.gates.find(({ gate }) => gate === 'catch-up');
   return html`
     <li>
       <h3>${badge(resultOf(outcomeOf(decisions)))} ${subject}: ${reasonOf(outcomeOf(decisions))}</h3>
       <p class="muted">${ago(at)}${approval && ` · approved by ${approval.by}`}</p>
+      ${data && html`<p>At the decision: ${data.detail}</p>`}
       ${service && html`<p>Now: ${link('service', subject, situation(service.status))}</p>`}
     </li>`;
 }
