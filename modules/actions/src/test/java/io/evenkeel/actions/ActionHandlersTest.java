@@ -110,10 +110,10 @@ class ActionHandlersTest {
     }
 
     @Test
-    void aLateAttemptMakesNoCall() throws InterruptedException {
+    void aLateAttemptMakesNoCallAndIsPostponed() throws InterruptedException {
         clock.elapsed = ActionTimes.DEFAULT.lastCallBegins().plusMillis(1);
         var ending = handle(Requests.replace());
-        assertThat(ending.status()).isEqualTo(Status.REFUSED);
+        assertThat(ending.status()).isEqualTo(Status.POSTPONED);
         assertThat(ending.detail()).startsWith("lease:");
         assertThat(instances.marked()).isEmpty();
     }

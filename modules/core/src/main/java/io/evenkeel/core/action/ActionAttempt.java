@@ -152,17 +152,16 @@ public final class ActionAttempt {
     }
 
     private Next unlessRefused(Step step, Duration sinceClaim) {
-        return gates.get()
-                .or(() -> leaseRefusal(sinceClaim))
-                .map(refusal -> endWithoutEffect(Status.REFUSED, refusal))
-                .orElseGet(() -> now(step));
-    }
-
-    private Optional<String> leaseRefusal(Duration sinceClaim) {
-        return sinceClaim.compareTo(times.lastCallBegins()) > 0
-                ? Optional.of("lease: the attempt has taken " + sinceClaim.toMillis()
-                        + " ms, and a call must begin within " + times.lastCallBegins().toMillis() + " ms")
-                : Optional.empty();
+        var refusal = gates.get();
+        if (refusal.isPresent()) {
+            return endWithoutEffect(Status.REFUSED, refusal.get());
+        }
+        // A slow attempt says nothing against the action. A refusal would use up the operator's approval.
+        if (sinceClaim.compareTo(times.lastCallBegins()) > 0) {
+            return endWithoutEffect(Status.POSTPONED, "lease: the attempt has taken " + sinceClaim.toMillis()
+                    + " ms, and a call must begin within " + times.lastCallBegins().toMillis() + " ms");
+        }
+        return now(step);
     }
 
     private Next readAgain(CallResult failure, Duration sinceClaim) {

@@ -40,7 +40,7 @@ public record ActionOutcome(ActionRequest request, Status status, String owner, 
         ALREADY_DONE,
         /** A gate blocked the call, so none was made. */
         REFUSED,
-        /** AWS returned a temporary error, such as for expired credentials, or did not respond. Nothing was changed. */
+        /** AWS returned a temporary error or did not respond, or the lease left no time for a call. Nothing changed. */
         POSTPONED,
         /** AWS returned a permanent error, such as for a missing permission. Nothing was changed. */
         FAILED,
