@@ -286,11 +286,13 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    /** The message of a response timeout is only its length, such as {@code 30 SECONDS}. */
+    /** The library's message for a timeout gives only its length, such as {@code 30 SECONDS}. */
     private static String describe(IOException failed) {
-        return failed instanceof SocketTimeoutException && !(failed instanceof ConnectTimeoutException)
-                ? "the request has timed out after " + RESPONSE_TIMEOUT.toSeconds() + " s"
-                : String.valueOf(failed.getMessage());
+        return switch (failed) {
+            case ConnectTimeoutException _ -> "the attempt to connect has timed out";
+            case SocketTimeoutException _ -> "the request has timed out";
+            default -> String.valueOf(failed.getMessage());
+        };
     }
 
     private static boolean isTooLarge(IOException failed) {
