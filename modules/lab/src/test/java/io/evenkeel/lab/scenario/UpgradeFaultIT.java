@@ -63,8 +63,12 @@ final class UpgradeFaultIT {
         assertThat(stage.all(ActionVerdict.class, verdict -> verdict.actsOnFault(Action.FAIL_OVER))).hasSize(1);
         NotificationChecks.awaitOneIncidentResolved(stage, LabPlan.PRIMARY.value());
         assertEachNotificationWasDeliveredOnce();
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThat(lab.command(List.of("doctor"))).returns(0, CommandResult::exitCode));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(runDoctor()).returns(0, CommandResult::exitCode));
+    }
+
+    /** The lab saturates two cores, so the default timeout would end most checks before they have a result. */
+    private CommandResult runDoctor() {
+        return lab.command(List.of("doctor", "--timeout", "1m"));
     }
 
     /** The UUID of the standby's copy, and the number of documents that were written to it. */
@@ -86,7 +90,7 @@ final class UpgradeFaultIT {
         for (var process : lab.processes().all()) {
             replace(process);
         }
-        assertThat(lab.command(List.of("doctor")).exitCode()).as("doctor, with a dead primary").isOne();
+        assertThat(runDoctor().exitCode()).as("doctor, with a dead primary").isOne();
         assertThat(lab.aws().journal().calls()).as("the hold is still in force").noneMatch(TestLab::isFailover);
         assertThat(pagesOfTheOutage()).isOne();
     }
