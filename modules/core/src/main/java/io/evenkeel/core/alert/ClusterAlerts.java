@@ -11,6 +11,7 @@ import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.FallbackAliasReading;
+import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -380,13 +381,15 @@ final class ClusterAlerts {
     private Optional<String> describeReadOnlyAfterMove(Service service, ServiceStatus status) {
         var passive = service.other(status.active());
         var followers = state.comparisons().agents().describeFollowers(service, passive);
-        if (followers.isPresent() || status.hasWriteBlock()) {
+        if (followers.isPresent()) {
             return followers;
         }
-        var block = state.comparisons().checks().describeWriteBlock(service, passive);
-        return status.mayHaveForgottenWriteBlock()
-                ? block.map(found -> found + ". The move removes the block only if Evenkeel has set it")
-                : block;
+        return state.comparisons()
+                .checks()
+                .describeUnexpectedBlock(service, passive, status.hasWriteBlock())
+                .map(block -> status.mayHaveForgottenWriteBlock() && !IndexCheck.isForeign(block)
+                        ? block + ". The move removes the block only if Evenkeel has set it"
+                        : block);
     }
 
     /** @param left the cluster that traffic would move away from */

@@ -5,6 +5,7 @@ import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.data.Comparisons;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
+import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
 import java.time.Duration;
@@ -80,15 +81,16 @@ final class IndexAlerts {
                             "Writes to service " + service.id() + " would fail on " + passive
                                     + ": an index has a write block",
                             new Remedy.CheckFailover(service.id()), block.orElseThrow(),
-                            "The index receives no new data either. Remove the block", offerUnblock()));
+                            "The index receives no new data either. Remove the block",
+                            offerUnblock(block.orElseThrow())));
         } else if (refusal.isEmpty()) {
             alerts.resolve(name, service.id(), "no index of " + service.id() + " is known to refuse writes");
         }
     }
 
-    private String offerUnblock() {
+    private String offerUnblock(String block) {
         var status = state.services().get(service.id().value());
-        if (status == null || !status.mayHaveForgottenWriteBlock()) {
+        if (status == null || !status.mayHaveForgottenWriteBlock() || IndexCheck.isForeign(block)) {
             return "";
         }
         return "If an earlier switch or failover has set it: " + CommandLine.of(new Remedy.Unblock(service.id()));
@@ -97,12 +99,11 @@ final class IndexAlerts {
     /** Returns empty if the passive cluster has failed, or if the block is Evenkeel's own. */
     private Optional<String> describeBlockOfPassive() {
         var status = state.services().get(service.id().value());
-        boolean isOwn = status != null && status.hasWriteBlock();
-        if (isOwn || !alerts.works(passive)
-                || state.open().contains(CleanupAlerts.writeBlock(service.id().value(), passive))) {
-            return Optional.empty();
-        }
-        return comparisons.checks().describeWriteBlock(service, passive);
+        boolean hasOwnBlock = (status != null && status.hasWriteBlock())
+                || state.open().contains(CleanupAlerts.writeBlock(service.id().value(), passive));
+        return alerts.works(passive)
+                ? comparisons.checks().describeUnexpectedBlock(service, passive, hasOwnBlock)
+                : Optional.empty();
     }
 
     private AlertText readOnly(String refusal) {

@@ -82,8 +82,13 @@ public final class IndexChecks {
                 known -> known.keepsFailing() || known.hasJustFailed() ? known.failure() : null);
     }
 
-    public Optional<String> describeWriteBlock(Service service, ClusterId cluster) {
+    Optional<String> describeWriteBlock(Service service, ClusterId cluster) {
         return median(service, cluster, Known::writeBlock);
+    }
+
+    /** Describes a block of the passive cluster, unless it may be the one that Evenkeel knows as its own. */
+    public Optional<String> describeUnexpectedBlock(Service service, ClusterId passive, boolean hasOwnBlock) {
+        return describeWriteBlock(service, passive).filter(block -> !hasOwnBlock || IndexCheck.isForeign(block));
     }
 
     /** Returns whether the agents have recently checked all indices of the service, and have seen no write block. */

@@ -714,6 +714,24 @@ class DataAlertsTest {
                 .isEqualTo(doubt == null ? List.of() : List.of("standby would reject writes: " + BLOCK + doubt));
     }
 
+    @ParameterizedTest
+    @CsvSource({"NONE", "SWITCH", "FENCE"})
+    void aBlockOfAKindThatEvenkeelNeverSetsIsNeverTakenForItsOwn(BlockState own) {
+        String readOnly = "orders has index.blocks.read_only";
+        apply(new AlertInput.ServiceMoved(
+                new ServiceStatus(SEARCH.id(), PRIMARY, new ServicePhase.Stable(), now, 1).withWriteBlock(own)));
+        IntStream.range(0, 2).forEach(_ -> check(new IndexCheck(STANDBY, null, readOnly)));
+        assertThat(named(AlertName.INDEX_READ_ONLY)).singleElement()
+                .satisfies(alert -> assertThat(alert.lines()).anyMatch(line -> line.contains(readOnly))
+                        .noneMatch(line -> line.contains("--unblock")));
+
+        cluster(PRIMARY, ClusterState.FAILED);
+        tickFor(30);
+
+        assertThat(named(AlertName.CLUSTER_FAILED).getLast().lines())
+                .contains("standby would reject writes: " + readOnly);
+    }
+
     @Test
     void thePageStaysWhileTheNewSideRefusesWritesAndThenNamesTheWayBack() {
         var blocked = new IndexCheck(STANDBY, null, BLOCK);

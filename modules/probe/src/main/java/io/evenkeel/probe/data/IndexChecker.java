@@ -10,6 +10,7 @@ import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.http.ProbeResponse;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,7 +36,7 @@ final class IndexChecker {
     private static final String CLUSTER_BLOCKS = "/_cluster/state/blocks?local=true&filter_path=blocks.global";
     /** The block that Elasticsearch sets on all indices that have a shard on a full disk. */
     private static final String FLOOD_STAGE = "index.blocks.read_only_allow_delete";
-    private static final List<String> BLOCKS = List.of("index.blocks.write", "index.blocks.read_only");
+    private static final List<String> BLOCKS = List.of(IndexCheck.PLAIN_BLOCK, "index.blocks.read_only");
 
     /** The last known block outlasts this many failed reads, so that a brief error does not resolve its alert. */
     private static final int FAILURES_BRIDGED = 2;
@@ -106,25 +107,28 @@ final class IndexChecker {
 
     /** An error for one entry does not hide the block of another. But a cluster that hangs costs only one timeout. */
     private Optional<String> findBlock(String url, List<String> entries) {
+        var found = new ArrayList<String>();
         for (String entry : entries) {
             try {
-                var found = findBlock(url, entry);
-                if (found.isPresent()) {
-                    return found;
-                }
+                found.addAll(findBlocks(url, entry));
             } catch (IOException failed) {
                 problem = OneLine.line("the write blocks of " + entry + " cannot be read: " + failed.getMessage());
                 if (failed instanceof NoResponseException) {
-                    return Optional.empty();
+                    return choose(found);
                 }
             }
         }
         try {
-            return findClusterBlock(url);
+            findClusterBlock(url).ifPresent(found::add);
         } catch (IOException failed) {
             problem = OneLine.line("the blocks of the cluster cannot be read: " + failed.getMessage());
-            return Optional.empty();
         }
+        return choose(found);
+    }
+
+    /** Evenkeel's own block must not hide one that a move would leave in place. */
+    private static Optional<String> choose(List<String> blocks) {
+        return blocks.stream().filter(IndexCheck::isForeign).findFirst().or(() -> blocks.stream().findFirst());
     }
 
     private Optional<String> findClusterBlock(String url) throws IOException {
@@ -135,24 +139,30 @@ final class IndexChecker {
                 .findFirst();
     }
 
-    private Optional<String> findBlock(String url, String entry) throws IOException {
+    private List<String> findBlocks(String url, String entry) throws IOException {
         var blocked = new TreeMap<String, String>();
         var indices = read(url, IndexReader.path(entry, SETTINGS));
         for (var index : indices.properties()) {
             var settings = index.getValue().path("settings");
             if (settings.path(FLOOD_STAGE).asBoolean()) {
-                return Optional.of(index.getKey() + " has " + FLOOD_STAGE + ", as after a full disk");
+                return List.of(index.getKey() + " has " + FLOOD_STAGE + ", as after a full disk");
             }
             BLOCKS.stream()
                     .filter(name -> settings.path(name).asBoolean())
                     .forEach(name -> blocked.put(index.getKey(), name));
         }
-        if (!blocked.isEmpty() && blocked.size() < indices.size()) {
+        if (!blocked.isEmpty() && indices.size() > 1) {
             var aliases = read(url, IndexReader.path(entry, ALIASES));
             var names = indices.propertyStream().map(Map.Entry::getKey).toList();
-            blocked.keySet().removeIf(name -> !WriteIndices.includes(name, names, aliases));
+            // If all indices are blocked, writes fail even where the write index is unknown.
+            String kept = blocked.size() == names.size() ? blocked.lastKey() : null;
+            blocked.keySet().removeIf(name -> !name.equals(kept) && !WriteIndices.includes(name, names, aliases));
         }
-        return Optional.ofNullable(blocked.lastEntry()).map(index -> index.getKey() + " has " + index.getValue());
+        return blocked.reversed()
+                .entrySet()
+                .stream()
+                .map(index -> index.getKey() + " has " + index.getValue())
+                .toList();
     }
 
     private JsonNode read(String url, String path) throws IOException {

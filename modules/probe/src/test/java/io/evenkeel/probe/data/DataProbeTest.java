@@ -115,6 +115,29 @@ class DataProbeTest {
     }
 
     @Test
+    void aPlainWriteBlockHidesNoOtherKindOfBlock() {
+        block("write", "orders", "other");
+        node.clusterBlocks("""
+                {"blocks": {"global": {"6": {"description": "cluster read-only (api)", "levels": ["write"]}}}}""");
+        assertThat(check().writeBlock()).isEqualTo("cluster read-only (api)");
+
+        node.indexSettings("""
+                {"shop-orders": {"settings": {"index.blocks.read_only": "true"}},
+                 "shop-products": {"settings": {"index.blocks.write": "true"}}}""");
+        assertThat(check().writeBlock()).isEqualTo("shop-orders has index.blocks.read_only");
+    }
+
+    @Test
+    void anOldReadOnlyIndexDoesNotCountBesideABlockOfTheIndexThatGetsTheWrites() {
+        node.orders(200, SERVED).aliases("""
+                {"orders-000002": {"aliases": {"orders": {}}}}""").indexSettings("""
+                {"orders-000001": {"settings": {"index.blocks.read_only": "true"}},
+                 "orders-000002": {"settings": {"index.blocks.write": "true"}}}""");
+
+        assertThat(check().writeBlock()).isEqualTo("orders-000002 has index.blocks.write");
+    }
+
+    @Test
     void aBlockThatCannotBeReadIsReportedAndBecomesUnknown() {
         block("write", "orders", "other");
         assertThat(probe.compare(Instant.EPOCH).problem()).isNull();
