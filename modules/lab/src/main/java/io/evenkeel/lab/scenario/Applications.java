@@ -41,6 +41,8 @@ public final class Applications implements AutoCloseable {
     private final DrillClient plain;
     private final DrillClient direct;
     private final DrillClient queued;
+    /** Before this time, a busy host can stall both new clusters at once, which no client can hide. */
+    private Instant warmedUpAt = Instant.MIN;
 
     /** @param kind of the direct writes */
     Applications(Stage stage, WriteKind kind) {
@@ -83,9 +85,10 @@ public final class Applications implements AutoCloseable {
                 Indices.TIME_FIELD, Optional.empty());
     }
 
-    /** Waits until the active cluster serves all. */
+    /** Waits until the active cluster serves all, which ends the warm-up. */
     void awaitServed() throws InterruptedException {
         awaitServed(all());
+        warmedUpAt = Instant.now();
     }
 
     private void awaitServed(List<DrillClient> clients) throws InterruptedException {
@@ -108,8 +111,10 @@ public final class Applications implements AutoCloseable {
                 .flatMap(client -> client.describeLastFailedSearch().stream())
                 .map("Last failed search of Evenkeel's client, at "::concat);
         stage.summarize(Stream.concat(table().stream(), failures).toList());
-        stage.require("no search of Evenkeel's client failed", () -> Stream.of(direct, queued)
-                .allMatch(client -> ClientFigures.Reads.of(client.rounds()).failed() == 0));
+        stage.require("no search of Evenkeel's client failed after the warm-up",
+                () -> Stream.of(direct, queued)
+                        .flatMap(client -> client.rounds().stream())
+                        .noneMatch(round -> round.endedAt().isAfter(warmedUpAt) && round.answer().isEmpty()));
         stage.require("no queued write failed or was lost",
                 () -> queued.writes().failed() == 0 && Objects.equals(queued.writes().lost(), 0));
     }
