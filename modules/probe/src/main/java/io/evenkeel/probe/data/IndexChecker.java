@@ -128,7 +128,12 @@ final class IndexChecker {
 
     /** Evenkeel's own block must not hide one that a move would leave in place. */
     private static Optional<String> choose(List<String> blocks) {
-        return blocks.stream().filter(IndexCheck::isForeign).findFirst().or(() -> blocks.stream().findFirst());
+        for (String found : blocks) {
+            if (IndexCheck.isForeign(found)) {
+                return Optional.of(found);
+            }
+        }
+        return blocks.stream().findFirst();
     }
 
     private Optional<String> findClusterBlock(String url) throws IOException {
