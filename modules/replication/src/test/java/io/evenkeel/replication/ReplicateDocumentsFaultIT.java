@@ -223,7 +223,9 @@ final class ReplicateDocumentsFaultIT extends ShopFixture {
             process.stop(Shop.LIMIT);
 
             // The check of the APIs runs only once, and reads no index. That of the user's view reads no document.
+            // Elasticsearch rejects a request with search_pipeline, and runs no search for it.
             assertThat(paths).filteredOn(path -> !path.matches("/evenkeel-api-check/.*|/_pit|/_search/point_in_time"))
+                    .filteredOn(path -> clusters.engine(PRIMARY).isOpenSearch() || !path.contains("search_pipeline"))
                     .filteredOn(path -> !path.contains("profile.shards.aggregations"))
                     .filteredOn(path -> path.matches(".*/_(search|refresh|pit|bulk).*"))
                     .as("a process looks for external versions once in each of the two shards")
