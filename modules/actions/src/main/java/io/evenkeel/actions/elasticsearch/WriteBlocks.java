@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import io.evenkeel.core.action.CallResult;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.elasticsearch.definition.ReservedNames;
 import io.evenkeel.elasticsearch.index.BackingIndex;
 import io.evenkeel.elasticsearch.index.Rollover;
@@ -34,7 +35,6 @@ import java.util.stream.Gatherers;
  */
 record WriteBlocks(ClusterSession session, ServiceId service) {
 
-    private static final String BLOCK = "index.blocks.write";
     /**
      * The maximum length of the index names in one URL path. Longer lists are split into several requests, because
      * Elasticsearch accepts only 4 KB in the first line of a request.
@@ -49,7 +49,8 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
     private record Blocks(boolean hasWriteBlock, boolean isReadOnly, boolean isFull) {
 
         static Blocks in(JsonNode settings) {
-            return new Blocks(settings.path(BLOCK).asBoolean(), settings.path("index.blocks.read_only").asBoolean(),
+            return new Blocks(settings.path(IndexCheck.PLAIN_BLOCK).asBoolean(),
+                    settings.path("index.blocks.read_only").asBoolean(),
                     settings.path("index.blocks.read_only_allow_delete").asBoolean());
         }
 
@@ -135,7 +136,7 @@ record WriteBlocks(ClusterSession session, ServiceId service) {
 
     private void set(List<String> indices, JsonNode value) throws CallFailedException {
         for (var batch : batches(indices)) {
-            session.put(ClusterSession.path(batch) + "/_settings", Map.of(BLOCK, value));
+            session.put(ClusterSession.path(batch) + "/_settings", Map.of(IndexCheck.PLAIN_BLOCK, value));
         }
     }
 

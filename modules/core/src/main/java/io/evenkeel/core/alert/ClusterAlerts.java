@@ -11,7 +11,6 @@ import io.evenkeel.core.decision.event.TrafficMove;
 import io.evenkeel.core.decision.event.Verdict;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.FallbackAliasReading;
-import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.facts.TrafficCheck;
 import io.evenkeel.core.health.IncidentId;
 import io.evenkeel.core.health.event.ClusterCause;
@@ -384,12 +383,11 @@ final class ClusterAlerts {
         if (followers.isPresent()) {
             return followers;
         }
-        return state.comparisons()
-                .checks()
-                .describeUnexpectedBlock(service, passive, status.hasWriteBlock())
-                .map(block -> status.mayHaveForgottenWriteBlock() && !IndexCheck.isForeign(block)
-                        ? block + ". The move removes the block only if Evenkeel has set it"
-                        : block);
+        var block = state.comparisons().checks().describeUnexpectedBlock(service, passive, status.hasWriteBlock());
+        if (block.isPresent() && IndexAlerts.mayBeForgotten(status, block.get())) {
+            return Optional.of(block.get() + ". The move removes the block only if Evenkeel has set it");
+        }
+        return block;
     }
 
     /** @param left the cluster that traffic would move away from */

@@ -4,6 +4,7 @@ import io.evenkeel.core.alert.Alert.Severity;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.Subject;
 import io.evenkeel.core.data.Comparisons;
+import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
 import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.core.remedy.CommandLine;
@@ -90,10 +91,15 @@ final class IndexAlerts {
 
     private String offerUnblock(String block) {
         var status = state.services().get(service.id().value());
-        if (status == null || !status.mayHaveForgottenWriteBlock() || IndexCheck.isForeign(block)) {
+        if (status == null || !mayBeForgotten(status, block)) {
             return "";
         }
         return "If an earlier switch or failover has set it: " + CommandLine.of(new Remedy.Unblock(service.id()));
+    }
+
+    /** Returns whether Evenkeel may have set this block of the passive cluster before it lost its state. */
+    static boolean mayBeForgotten(ServiceStatus status, String block) {
+        return status.mayHaveForgottenWriteBlock() && !IndexCheck.isForeign(block);
     }
 
     /** Returns empty if the passive cluster has failed, or if the block is Evenkeel's own. */
