@@ -6,8 +6,10 @@ import io.evenkeel.core.health.event.Ballot;
 import io.evenkeel.core.health.event.Evidence;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
+import io.evenkeel.core.health.policy.Quorum;
 import io.evenkeel.core.probe.FailureReason;
 import io.evenkeel.core.probe.Proof;
 import java.time.Instant;
@@ -47,7 +49,8 @@ public record KnownNode(NodeId node, String zone, boolean masterEligible, NodeSt
                 transition.to() == NodeState.DOWN && transition.cause().mayFollow() == Consequence.REPLACE, symptom,
                 transition.firstFailureAt(), IncidentId.of(transition).toString(), seen.orElse(transition.reason()),
                 transition.voters(), transition.target().isWatched(), transition.target().autoScalingGroup() != null,
-                transition.from() == NodeState.JOINING && Ballot.of(transition.votes()).decides(Ballot.DOWN));
+                transition.from() == NodeState.JOINING
+                        && Ballot.of(transition.votes(), Quorum.REPORTING, Vote::isCounted).decides(Ballot.DOWN));
     }
 
     KnownNode with(Voters next) {

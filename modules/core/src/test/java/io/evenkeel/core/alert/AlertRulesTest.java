@@ -34,6 +34,7 @@ import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.HealthProgress;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.NodeTransition;
+import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.operator.OperatorOverride;
 import io.evenkeel.core.operator.OverrideKeys;
@@ -164,6 +165,17 @@ class AlertRulesTest {
     private void failoverWaitsFor(GateAnswer gate) {
         apply(new AlertInput.Decided(new ActionVerdict(alerts.getFirst().key(), "search", Action.FAIL_OVER,
                 Verdict.WAIT, gate.detail(), List.of(gate), T0, 1, "r1")));
+    }
+
+    @Test
+    void aSilentVantagePointDoesNotHideThatANodeHasDiedAtItsStart() {
+        var usual = DecisionWorld.transition("d1", NodeState.JOINING, NodeState.FLAPPING, T0, 1);
+        var votes = List.of(new Vote("a", "z1", Vote.State.DOWN, 3), new Vote("b", "z2", Vote.State.SILENT, 0));
+
+        apply(new AlertInput.Shared(new DecisionInput.NodeChanged(new NodeTransition(usual.target(), usual.from(),
+                usual.to(), T0, 1, 0, T0, usual.cause(), "because", votes, List.of(), "r1"))));
+
+        assertThat(alerts.getLast().title()).contains("has failed soon after its start");
     }
 
     @Test

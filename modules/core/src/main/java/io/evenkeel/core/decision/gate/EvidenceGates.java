@@ -15,7 +15,6 @@ import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.VantageState;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.health.policy.Quorum;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -81,8 +80,11 @@ final class EvidenceGates {
     }
 
     static GateAnswer nodeVotes(GateContext.NodeAction context) {
-        return votes(context.node().votes(), context.cluster().vantages(),
-                context.safety().quorumFor(context.action()));
+        return votes(nodeBallot(context), context.cluster().vantages());
+    }
+
+    static Ballot nodeBallot(GateContext.NodeAction context) {
+        return ballot(context, context.node().votes(), context.cluster().vantages());
     }
 
     /**
@@ -92,7 +94,7 @@ final class EvidenceGates {
     static GateAnswer clusterVotes(GateContext.Failover context) {
         var cluster = context.cluster();
         return cluster.state().failsSearches() || context.isForShare()
-                ? votes(cluster.votes(), cluster.vantages(), context.safety().quorumFor(context.action()))
+                ? votes(ballot(context, cluster.votes(), cluster.vantages()), cluster.vantages())
                 : yes(GateName.VOTES, "not needed while the cluster is " + cluster.state());
     }
 
@@ -115,11 +117,31 @@ final class EvidenceGates {
         if (seenFrom.size() > 1 || (own != null && seenFrom.contains(own))) {
             return yes(GateName.WITNESS, "seen from " + from);
         }
-        return context.fault().judgement().overridden() == GateName.WITNESS
+        return context.fault().judgement().overridden() == GateName.WITNESS || isApprovedAndUndisputed(context)
                 ? yes(GateName.WITNESS, "seen only from " + from + ", but a person has approved it")
                 : notYet(GateName.WITNESS,
                         "the failure is seen only from " + from + ", so the network may be partitioned")
                         .endedBy(ModeGates.approve(context.fault()));
+    }
+
+    /**
+     * Returns whether the failover has the approval that the policy requires, and every vantage point that reports sees
+     * the failure. Such an approval also applies if the witness falls silent afterwards, or if the request is
+     * postponed.
+     */
+    private static boolean isApprovedAndUndisputed(GateContext.Failover context) {
+        var vantages = context.cluster().vantages();
+        return context.safety().approval().contains(context.action()) && ModeGates.isApproved(context)
+                && context.cluster().votes().stream().filter(reports(vantages)).allMatch(countsAsDown(vantages));
+    }
+
+    /** Returns the ballot with the majority that must confirm a failure before this action. */
+    private static Ballot ballot(GateContext context, List<Vote> votes, Map<String, VantageState> vantages) {
+        return Ballot.of(votes, context.safety().quorumFor(context.action()), reports(vantages));
+    }
+
+    private static Predicate<Vote> reports(Map<String, VantageState> vantages) {
+        return vote -> vote.isCounted() && !isMuted(vote.vantage(), vantages);
     }
 
     private static Predicate<Vote> countsAsDown(Map<String, VantageState> vantages) {
@@ -134,8 +156,8 @@ final class EvidenceGates {
      * Counts the votes of the HEALTH application's newest transition, without the vantage points that have since become
      * SILENT or UNRELIABLE. HEALTH repeats the transition if other vantage points vote in their place.
      */
-    private static GateAnswer votes(List<Vote> votes, Map<String, VantageState> vantages, Quorum quorum) {
-        var ballot = Ballot.of(votes, quorum, vote -> vote.isCounted() && !isMuted(vote.vantage(), vantages));
+    private static GateAnswer votes(Ballot ballot, Map<String, VantageState> vantages) {
+        var votes = ballot.votes();
         var muted = votes.stream().map(Vote::vantage).filter(vantage -> isMuted(vantage, vantages)).toList();
         var down = countsAsDown(vantages);
         String numbers = votes.stream().filter(down).count() + " of " + votes.size() + " vantage points see it DOWN, "

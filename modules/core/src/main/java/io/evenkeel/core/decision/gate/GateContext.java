@@ -22,7 +22,6 @@ import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.NodeState;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Consequence;
-import io.evenkeel.core.health.policy.HealthPolicy;
 import io.evenkeel.core.operator.OverridesInForce;
 import io.evenkeel.core.remedy.CommandLine;
 import io.evenkeel.core.remedy.Remedy;
@@ -252,7 +251,7 @@ public sealed interface GateContext {
             String id = node.target().incarnation();
             var instance = instance(id).orElse(null);
             return instance != null && instance.machine().hasFailed()
-                    && state.facts(clusterId()).isLossConfirmed(id, HealthPolicy.majority(node.votes().size()));
+                    && state.facts(clusterId()).isLossConfirmed(id, EvidenceGates.nodeBallot(this).majority());
         }
 
         /**

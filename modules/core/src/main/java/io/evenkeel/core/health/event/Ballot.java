@@ -33,12 +33,8 @@ public record Ballot(List<Vote> votes, int majority, int zonesNeeded) {
      * Creates a ballot, and computes how many votes and zones a decision needs.
      *
      * @param votes one vote per expected vantage point
+     * @param reports selects the vantage points that have a vote
      */
-    public static Ballot of(List<Vote> votes) {
-        return of(votes, Quorum.CONFIGURED, Vote::isCounted);
-    }
-
-    /** Like {@link #of(List)}, for any quorum. {@code reports} selects the vantage points that have a vote. */
     public static Ballot of(List<Vote> votes, Quorum quorum, Predicate<Vote> reports) {
         var eligible = quorum == Quorum.REPORTING ? votes.stream().filter(reports).toList() : votes;
         int majority = quorum.majority(votes.size(), eligible.size());
