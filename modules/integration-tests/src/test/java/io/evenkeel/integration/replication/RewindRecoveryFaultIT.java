@@ -160,7 +160,7 @@ final class RewindRecoveryFaultIT extends ShopServiceFixture {
                 "RETIRED");
         assertThat(clones()).hasSize(2);
         for (var command : result.path("deleteClones")) {
-            shop.call(PRIMARY, "DELETE", command.asText().replaceAll(".*(/evenkeel.*)'", "$1"), "");
+            shop.call(PRIMARY, "DELETE", command.asText().replaceAll(".*(/evenkeel[^']*)'?", "$1"), "");
         }
         assertThat(clones()).isEmpty();
     }
