@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
  * {@code ownUpTo}.
  * <li>Store a {@link Claim} for each write in the position. This update is conditional, so it fails if another process
  * or a rewind has changed the position.
- * <li>Send the bulk request once. Each write is a create, is conditional on the sequence number from step 1, or names
- * the external version of its document.
+ * <li>Send the bulk request once, unless the shard has a write above {@code ownUpTo}. Each write is a create, is
+ * conditional on the sequence number from step 1, or names the external version of its document.
  * <li>Check that the writes received exactly the next sequence numbers of the shard. If there is a gap, run a
  * {@link ShardAudit}.
  * <li>Store the advanced position, again conditionally.
@@ -42,8 +42,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * No lease is needed. A process that stalls before step 2 cannot send its batch once another process has taken over. A
- * process that stalls after step 2 cannot overwrite a newer write, because the conditions of its writes no longer hold.
- * It can still re-create a document that has been deleted since, so every audit schedules another delete search. A late
+ * process that stalls in step 3 cannot overwrite a newer write, because the conditions of its writes no longer hold. It
+ * can still re-create a document that has been deleted since, so every audit schedules another delete search. A late
  * versioned write can also replace a document whose version has not risen, so the audit has it copied again.
  */
 final class ShardWriter {
@@ -234,6 +234,8 @@ final class ShardWriter {
             throws ClusterException, InterruptedException {
         var before = position().target();
         var claims = claim(target, writes, existing);
+        // No lookup shows a foreign delete since the poll, and a create would undo it.
+        requireNoNewWrites(target);
         var results = target.write(writes);
         var applied = new ArrayList<Claim>();
         var failed = new ArrayList<Claim>();
@@ -241,10 +243,20 @@ final class ShardWriter {
             (results.get(i).isApplied() ? applied : failed).add(claims.get(i));
         }
         long last = results.stream().mapToLong(TargetShard.Result::seqNo).reduce(before.ownUpTo(), Math::max);
+        if (results.getLast().outcome() instanceof WriteOutcome.Refused) {
+            // It may have used a sequence number, which the next batch must not take for a new write.
+            last = Math.max(last, target.readEnd());
+        }
         if (last != before.ownUpTo() + applied.size()) {
             return new Sent(audit(target, claims, results), results);
         }
         return new Sent(position().applied(applied, before.claims(), failed, clock.instant()), results);
+    }
+
+    private void requireNoNewWrites(TargetShard target) throws ClusterException {
+        if (target.readEnd() != position().target().ownUpTo()) {
+            throw Batch.unchecked();
+        }
     }
 
     private List<Claim> claim(TargetShard target, List<Write> writes, Map<String, Hit> existing)
@@ -259,9 +271,7 @@ final class ShardWriter {
             throws ClusterException, InterruptedException {
         var existing = target.get(documents.stream().map(Hit::documentId).toList());
         // The higher version may be that of a foreign write or delete.
-        if (target.readEnd() != position().target().ownUpTo()) {
-            throw Batch.unchecked();
-        }
+        requireNoNewWrites(target);
         var writes = documents.stream().flatMap(hit -> Batch.lowering(hit, existing.get(hit.id())).stream()).toList();
         var claims = claim(target, writes, existing);
         var results = target.writeWithoutTombstones(writes);

@@ -11,6 +11,7 @@ import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.shard.TargetShard.Result;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.FutureTask;
@@ -31,6 +32,8 @@ final class ShardProtocolTest {
     private static final int IDS = 5;
     private static final int STEPS = 300;
     private static final long FOREIGN_VERSION = 1_000_000;
+    /** After the reads of the position, of the statistics and of the documents, and on both sides of the claim. */
+    private static final int PAUSES_UP_TO_CLAIM = 5;
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -56,10 +59,23 @@ final class ShardProtocolTest {
 
     @Test
     void aCrashDoesNotKeepTheVersionOfALateWrite() throws Exception {
-        var world = new World(1143, true);
-        world.play(-1);
+        boolean hasCrashed = true;
+        for (int pause = 0; hasCrashed; pause++) {
+            var world = new World(0, true);
+            world.change(world.source, "0", "late", 20L);
+            world.delaysBulk = true;
+            world.poll();
+            world.change(world.source, "0", null, 21L);
+            world.source.expireTombstones();
+            world.change(world.source, "0", "new", 5L);
+            world.catchUp();
+            world.lateRequests.removeFirst().run();
+            assertThat(world.describe(world.target)).contains("late@20");
 
-        world.assertEqual();
+            hasCrashed = world.catchUpWithCrash(pause);
+
+            world.assertEqual();
+        }
     }
 
     @Test
@@ -81,9 +97,26 @@ final class ShardProtocolTest {
         world.change(world.source, "0", "late", 10L);
 
         world.beforeBulk = () -> world.change(world.target, "0", null, 11L);
-        new ModelProcess(world.source, world.target, true, world.reliable).poll();
+        world.poll();
 
         assertThat(world.target.documents).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aProcessThatStallsUpToItsClaimDoesNotUndoAForeignDelete(boolean keepsVersions) throws Exception {
+        for (int pause = 0; pause < PAUSES_UP_TO_CLAIM; pause++) {
+            var world = new World(0, keepsVersions);
+            world.change(world.source, "0", "old", keepsVersions ? 10L : null);
+            world.catchUp();
+            world.change(world.source, "0", "unreplicated", keepsVersions ? 20L : null);
+
+            world.inPause(pause, () -> world.change(world.target, "0", null, keepsVersions ? 11L : null));
+            world.catchUp();
+
+            assertThat(world.target.documents).as("pause %d of %s", pause, world).isEmpty();
+            assertThat(world.position().isStoppedBy(FailureCode.FOREIGN_WRITE)).as("%s", world).isTrue();
+        }
     }
 
     private static List<World> createWorlds(boolean keepsVersions) {
@@ -107,16 +140,29 @@ final class ShardProtocolTest {
         private final List<String> history = new ArrayList<>();
         /** Exactly one thread runs at a time, so a seed always plays the same history. */
         private final Semaphore hasPaused = new Semaphore(0);
+        /** What happens in the next pauses of the reliable network. */
+        private final List<Runnable> inPauses = new ArrayList<>();
         private @Nullable Runnable beforeBulk;
+        private boolean delaysBulk;
         private boolean isOver;
 
         private final ModelProcess.Network reliable = new ModelProcess.Network() {
 
             @Override
-            public void pause() {}
+            public void pause() {
+                if (!inPauses.isEmpty()) {
+                    inPauses.removeFirst().run();
+                }
+            }
 
             @Override
-            public List<Result> send(List<Write> writes, Function<List<Write>, List<Result>> shard) {
+            public List<Result> send(List<Write> writes, Function<List<Write>, List<Result>> shard)
+                    throws ClusterException {
+                if (delaysBulk) {
+                    delaysBulk = false;
+                    lateRequests.add(() -> note("late", writes, shard.apply(writes)));
+                    throw ModelProcess.timeout();
+                }
                 if (beforeBulk != null) {
                     beforeBulk.run();
                     beforeBulk = null;
@@ -193,6 +239,29 @@ final class ShardProtocolTest {
                         results.get(i)));
             }
             return results;
+        }
+
+        void inPause(int number, Runnable event) {
+            inPauses.addAll(Collections.<Runnable>nCopies(number, () -> {}));
+            inPauses.add(event);
+        }
+
+        void poll() throws InterruptedException {
+            new ModelProcess(source, target, keepsVersions, reliable).poll();
+        }
+
+        /** Returns false if the first process has caught up before this pause. */
+        boolean catchUpWithCrash(int pause) throws InterruptedException {
+            inPause(pause, () -> {
+                throw new Crash();
+            });
+            try {
+                catchUp();
+                return false;
+            } catch (Crash _) {
+                catchUp();
+                return true;
+            }
         }
 
         void catchUp() throws InterruptedException {
