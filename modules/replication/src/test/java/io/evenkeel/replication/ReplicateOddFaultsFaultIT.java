@@ -15,6 +15,7 @@ import io.evenkeel.core.decision.policy.DecisionPolicy;
 import io.evenkeel.replication.ReplicationStatus.Outcome;
 import io.evenkeel.replication.cluster.Pace;
 import io.evenkeel.replication.cluster.ReplicatedCluster;
+import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.service.CopyComparison;
 import io.evenkeel.replication.service.ReplicatedService;
 import io.evenkeel.replication.testing.FaultyProxy;
@@ -100,6 +101,26 @@ final class ReplicateOddFaultsFaultIT extends ShopFixture {
             assertThat(LiveReplication.settle(shop, "@*").outcome()).isEqualTo(ReplicationStatus.Outcome.WAITING);
         }
         shop.assertEqual("@");
+    }
+
+    @Test
+    void aDeleteInTheStandbyWhileThePrimaryHangsIsNotUndone() throws IOException {
+        replication.createAndCatchUp(10);
+        shop.write("@", IntStream.of(3), 2);
+        try (var proxy = new FaultyProxy(shop.source)) {
+            shop.source = proxy.url();
+            var hasHung = new AtomicBoolean();
+            proxy.fault = (path, _) -> {
+                if (path.contains("/_refresh") && !hasHung.getAndSet(true)) {
+                    shop.call(STANDBY, "DELETE", "/@/_doc/3", "");
+                }
+                return 0;
+            };
+
+            replication.assertFails(FailureCode.FOREIGN_WRITE);
+        }
+
+        assertThat(shop.documents(STANDBY, "@")).hasSize(9).doesNotContainKey("3");
     }
 
     @Test
