@@ -172,8 +172,7 @@ class AlertRulesTest {
         var usual = DecisionWorld.transition("d1", NodeState.JOINING, NodeState.FLAPPING, T0, 1);
         var votes = List.of(new Vote("a", "z1", Vote.State.DOWN, 3), new Vote("b", "z2", Vote.State.SILENT, 0));
 
-        apply(new AlertInput.Shared(new DecisionInput.NodeChanged(new NodeTransition(usual.target(), usual.from(),
-                usual.to(), T0, 1, 0, T0, usual.cause(), "because", votes, List.of(), "r1"))));
+        apply(new AlertInput.Shared(new DecisionInput.NodeChanged(DecisionWorld.withVotes(usual, votes))));
 
         assertThat(alerts.getLast().title()).contains("has failed soon after its start");
     }

@@ -36,6 +36,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -96,6 +97,18 @@ class CapacityGatesTest {
         world.approve(decision.incident());
         assertThat(world.requests).hasSize(1);
         assertThat(world.requests.getFirst().command()).hasFieldOrPropertyWithValue("overridden", GateName.CAPACITY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"POSTPONED, 2", "UNKNOWN_EFFECT, 2", "REFUSED, 1", "FAILED, 1"})
+    void anOverrideLastsUntilTheCallHasADefiniteAnswer(Status answer, int requests) {
+        group = group.with("i-d3", ScalingInstance.inService("z1"), 4);
+        world.approve(dead("d1").incident());
+
+        world.answer(answer);
+        after(Duration.ofSeconds(40));
+
+        assertThat(world.requests).hasSize(requests);
     }
 
     @Test

@@ -135,6 +135,11 @@ public final class DecisionWorld {
         return transition(new NodeId(PRIMARY, name), "z1", from, to, at, version);
     }
 
+    public static NodeTransition withVotes(NodeTransition usual, List<Vote> votes) {
+        return new NodeTransition(usual.target(), usual.from(), usual.to(), usual.at(), usual.version(),
+                usual.previousVersion(), usual.firstFailureAt(), usual.cause(), usual.reason(), votes, List.of(), "r1");
+    }
+
     /** The id of the instance that a node runs on. */
     static String instance(NodeId node) {
         return "i-" + (node.cluster().equals(PRIMARY) ? "" : node.cluster() + "-") + node.name();

@@ -19,7 +19,6 @@ import io.evenkeel.core.facts.ScalingInstance;
 import io.evenkeel.core.health.event.ClusterState;
 import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.core.health.event.NodeState;
-import io.evenkeel.core.health.event.NodeTransition;
 import io.evenkeel.core.health.event.Vote;
 import io.evenkeel.core.health.event.Voters;
 import io.evenkeel.core.health.policy.Quorum;
@@ -91,8 +90,7 @@ class SilentVantageTest {
     void theVantagePointThatReportsConfirmsALostInstance() {
         var usual = DecisionWorld.transition("d1", NodeState.UP, NodeState.DOWN, failedAt, version);
         var votes = List.of(new Vote("this-host", "us-west-2a", DOWN, 3), new Vote("outside", "us-east-1a", SILENT, 0));
-        world.apply(new DecisionInput.NodeChanged(new NodeTransition(usual.target(), usual.from(), usual.to(), failedAt,
-                version, version - 1, failedAt, usual.cause(), usual.reason(), votes, List.of(), "r1"))).later(60);
+        world.apply(new DecisionInput.NodeChanged(DecisionWorld.withVotes(usual, votes))).later(60);
         var group = ScalingGroup.complete(List.of("i-d1", "i-d2"), List.of(), null)
                 .with("i-d1", new ScalingInstance("z1", "InService", true, 1, ScalingInstance.Machine.ENDED, null), 2);
         var none = ClusterFacts.none(PRIMARY);

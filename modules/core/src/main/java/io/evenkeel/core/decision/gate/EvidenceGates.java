@@ -126,8 +126,7 @@ final class EvidenceGates {
 
     /**
      * Returns whether the failover has the approval that the policy requires, and every vantage point that reports sees
-     * the failure. Such an approval also applies if the witness falls silent afterwards, or if the request is
-     * postponed.
+     * the failure. Such an approval also applies if the witness falls silent afterwards.
      */
     private static boolean isApprovedAndUndisputed(GateContext.Failover context) {
         var vantages = context.cluster().vantages();

@@ -70,7 +70,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
      *
      * @param blocks the gates that did not pass; empty for ACT
      * @param dryRun whether this fault was counted as a dry run
-     * @param overridden the gate that an operator has overridden for the next request
+     * @param overridden the gate that an operator has overridden, until a request has a definite outcome
      */
     public record Judgement(Verdict verdict, List<Block> blocks, boolean dryRun, @Nullable GateName overridden) {
 
@@ -78,9 +78,12 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
             return new Judgement(verdict, blocks, dryRun || verdict == Verdict.DRY_RUN, overridden);
         }
 
-        /** Clears the verdict, so that the next evaluation is published whatever its result is. */
+        /**
+         * Clears the verdict, so that the next evaluation is published whatever its result is. An override ends with
+         * the request that has used it.
+         */
         private Judgement cleared() {
-            return next(Verdict.CLOSED, List.of());
+            return new Judgement(Verdict.CLOSED, List.of(), dryRun, verdict == Verdict.ACT ? null : overridden);
         }
     }
 
@@ -126,7 +129,7 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
     }
 
     public Fault requested() {
-        return with(requests.plusOne(), new Judgement(Verdict.ACT, List.of(), judgement.dryRun(), null));
+        return with(requests.plusOne(), judgement.next(Verdict.ACT, List.of()));
     }
 
     /**
@@ -163,18 +166,18 @@ public record Fault(String incident, Action action, ClusterId cluster, String na
                 requests.delay(), refusal), judgement.cleared());
     }
 
-    /** Records that AWS rejected the request temporarily. */
+    /** Records that AWS rejected the request temporarily. The next request keeps its override. */
     public Fault postponed(Instant now, String cause) {
         var before = requests.delay();
         var delay = before == null ? new Delay(1, now, cause) : new Delay(before.requests() + 1, before.since(), cause);
         return with(
                 new Requests(requests.made(), requests.failed(), requests.refused(), now.plus(delay.pause()), delay),
-                judgement.cleared());
+                judgement.next(Verdict.CLOSED, List.of()));
     }
 
     /**
      * Records an operator's approval, which resets the failed attempts. If the {@code capacity} or {@code witness} gate
-     * blocks now, the approval also overrides it for one request.
+     * blocks now, the approval also overrides it for one attempt.
      */
     public Fault approved(Instant now) {
         if (judgement.verdict() == Verdict.ACT) {
