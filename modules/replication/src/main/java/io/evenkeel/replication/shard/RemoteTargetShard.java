@@ -88,8 +88,8 @@ record RemoteTargetShard(PrimaryShard shard, IndexDefinition definition, ReadFor
     }
 
     @Override
-    public List<Result> writeWithoutTombstones(List<Write> writes) throws ClusterException {
-        return definition.withoutTombstones(shard.index(), () -> write(writes));
+    public <T> T withoutTombstones(IndexDefinition.Request<T> request) throws ClusterException {
+        return definition.withoutTombstones(shard.index(), request);
     }
 
     @Override

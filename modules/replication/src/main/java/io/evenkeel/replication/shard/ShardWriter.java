@@ -232,11 +232,10 @@ final class ShardWriter {
 
     private Sent send(TargetShard target, List<Write> writes, Map<String, Hit> existing)
             throws ClusterException, InterruptedException {
-        var before = position().target();
+        var unclaimed = position();
+        var before = unclaimed.target();
         var claims = claim(target, writes, existing);
-        // No lookup shows a foreign delete since the poll, and a create would undo it.
-        requireNoNewWrites(target);
-        var results = target.write(writes);
+        var results = writeOrWithdraw(target, writes, unclaimed);
         var applied = new ArrayList<Claim>();
         var failed = new ArrayList<Claim>();
         for (int i = 0; i < writes.size(); i++) {
@@ -253,10 +252,17 @@ final class ShardWriter {
         return new Sent(position().applied(applied, before.claims(), failed, clock.instant()), results);
     }
 
-    private void requireNoNewWrites(TargetShard target) throws ClusterException {
-        if (target.readEnd() != position().target().ownUpTo()) {
+    /**
+     * Sends the claimed writes, unless the shard has new ones. Those may include a foreign delete, which no lookup
+     * shows and a create would undo. The claims are then withdrawn, so that the audit does not attribute it to them.
+     */
+    private List<TargetShard.Result> writeOrWithdraw(TargetShard target, List<Write> writes, Position unclaimed)
+            throws ClusterException {
+        if (target.readEnd() != unclaimed.target().ownUpTo()) {
+            store(unclaimed);
             throw Batch.unchecked();
         }
+        return target.write(writes);
     }
 
     private List<Claim> claim(TargetShard target, List<Write> writes, Map<String, Hit> existing)
@@ -270,11 +276,10 @@ final class ShardWriter {
     private Map<String, Position.Rejected> lowerVersions(TargetShard target, List<Hit> documents)
             throws ClusterException, InterruptedException {
         var existing = target.get(documents.stream().map(Hit::documentId).toList());
-        // The higher version may be that of a foreign write or delete.
-        requireNoNewWrites(target);
         var writes = documents.stream().flatMap(hit -> Batch.lowering(hit, existing.get(hit.id())).stream()).toList();
+        var unclaimed = position();
         var claims = claim(target, writes, existing);
-        var results = target.writeWithoutTombstones(writes);
+        var results = target.withoutTombstones(() -> writeOrWithdraw(target, writes, unclaimed));
         store(audit(target, claims, results));
         var rejected = Batch.refused(writes, results);
         var written = new HashMap<String, Long>();

@@ -5,6 +5,7 @@ import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.StateStore.Stored;
+import io.evenkeel.replication.definition.IndexDefinition.Request;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.ShardListing;
@@ -77,10 +78,8 @@ interface TargetShard {
     /** Sends the writes once, in order. If this throws, any of them may have been applied, or may be applied later. */
     List<Result> write(List<Write> writes) throws ClusterException;
 
-    /**
-     * Like {@link #write}, but the shard forgets the version of a deleted document at once, if the target allows it.
-     */
-    List<Result> writeWithoutTombstones(List<Write> writes) throws ClusterException;
+    /** Sends a request while the shard forgets the version of a deleted document at once, if the target allows it. */
+    <T> T withoutTombstones(Request<T> request) throws ClusterException;
 
     View open() throws ClusterException, InterruptedException;
 }

@@ -8,6 +8,7 @@ import io.evenkeel.elasticsearch.bulk.WriteOutcome;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.replication.cluster.StateStore.Stored;
 import io.evenkeel.replication.cluster.StoredJson;
+import io.evenkeel.replication.definition.IndexDefinition.Request;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.Position;
 import io.evenkeel.replication.rules.ShardListing;
@@ -28,6 +29,7 @@ final class MemoryShard implements TargetShard, TargetShard.PositionStore {
 
     final Map<String, Hit> documents = new TreeMap<>();
     private final Map<String, Long> tombstones = new HashMap<>();
+    private boolean keepsTombstones = true;
     private long end = -1;
     private long term = 1;
     private @Nullable Stored<Position> position;
@@ -82,15 +84,26 @@ final class MemoryShard implements TargetShard, TargetShard.PositionStore {
 
     @Override
     public List<Result> write(List<Write> writes) {
-        return writes.stream().map(this::apply).toList();
+        return write(writes, keepsTombstones);
+    }
+
+    List<Result> write(List<Write> writes, boolean seesTombstones) {
+        return writes.stream().map(write -> {
+            if (!seesTombstones) {
+                tombstones.remove(write.id());
+            }
+            return apply(write);
+        }).toList();
     }
 
     @Override
-    public List<Result> writeWithoutTombstones(List<Write> writes) {
-        return writes.stream().map(write -> {
-            tombstones.remove(write.id());
-            return apply(write);
-        }).toList();
+    public <T> T withoutTombstones(Request<T> request) throws ClusterException {
+        keepsTombstones = false;
+        try {
+            return request.send();
+        } finally {
+            keepsTombstones = true;
+        }
     }
 
     private Result apply(Write write) {

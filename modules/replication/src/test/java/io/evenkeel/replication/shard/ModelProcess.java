@@ -5,6 +5,7 @@ import io.evenkeel.elasticsearch.bulk.Write;
 import io.evenkeel.elasticsearch.index.DocumentId;
 import io.evenkeel.elasticsearch.index.ShardStats;
 import io.evenkeel.replication.cluster.StateStore.Stored;
+import io.evenkeel.replication.definition.IndexDefinition.Request;
 import io.evenkeel.replication.rules.FailureCode;
 import io.evenkeel.replication.rules.Hit;
 import io.evenkeel.replication.rules.KeptVersions;
@@ -41,6 +42,7 @@ final class ModelProcess implements TargetShard, TargetShard.PositionStore {
     private final boolean keepsVersions;
     private final Network network;
     private final ShardWriter writer = new ShardWriter(this, InstantSource.fixed(Instant.EPOCH));
+    private boolean keepsTombstones = true;
     private long term;
 
     ModelProcess(MemoryShard source, MemoryShard target, boolean keepsVersions, Network network) {
@@ -164,12 +166,19 @@ final class ModelProcess implements TargetShard, TargetShard.PositionStore {
 
     @Override
     public List<Result> write(List<Write> writes) throws ClusterException {
-        return respond(network.send(writes, target::write));
+        boolean seesTombstones = keepsTombstones;
+        return respond(network.send(writes, sent -> target.write(sent, seesTombstones)));
     }
 
     @Override
-    public List<Result> writeWithoutTombstones(List<Write> writes) throws ClusterException {
-        return respond(network.send(writes, target::writeWithoutTombstones));
+    public <T> T withoutTombstones(Request<T> request) throws ClusterException {
+        keepsTombstones = false;
+        try {
+            network.pause();
+            return request.send();
+        } finally {
+            keepsTombstones = true;
+        }
     }
 
     @Override

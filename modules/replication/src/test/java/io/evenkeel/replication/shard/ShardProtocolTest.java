@@ -34,6 +34,11 @@ final class ShardProtocolTest {
     private static final long FOREIGN_VERSION = 1_000_000;
     /** After the reads of the position, of the statistics and of the documents, and on both sides of the claim. */
     private static final int PAUSES_UP_TO_CLAIM = 5;
+    /**
+     * Also after the statistics and the bulk request of the conditional write, on both sides of the update of the
+     * position, after the second lookup, on both sides of the second claim, and after the change of the setting.
+     */
+    private static final int PAUSES_UP_TO_LOWERING = PAUSES_UP_TO_CLAIM + 8;
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -119,6 +124,24 @@ final class ShardProtocolTest {
         }
     }
 
+    @Test
+    void aProcessThatStallsUpToItsClaimDoesNotUndoAForeignDeleteToLowerAVersion() throws Exception {
+        for (int pause = 0; pause < PAUSES_UP_TO_LOWERING; pause++) {
+            var world = new World(0, true);
+            world.change(world.source, "0", "old", 10L);
+            world.catchUp();
+            world.change(world.source, "0", null, 11L);
+            world.source.expireTombstones();
+            world.change(world.source, "0", "unreplicated", 5L);
+
+            world.inPause(pause, () -> world.change(world.target, "0", null, 12L));
+            world.catchUp();
+
+            assertThat(world.target.documents).as("pause %d of %s", pause, world).isEmpty();
+            assertThat(world.position().isStoppedBy(FailureCode.FOREIGN_WRITE)).as("%s", world).isTrue();
+        }
+    }
+
     private static List<World> createWorlds(boolean keepsVersions) {
         var worlds = new ArrayList<World>();
         for (long i = 0; i < Long.getLong("seeds", 30); i++) {
@@ -160,8 +183,7 @@ final class ShardProtocolTest {
                     throws ClusterException {
                 if (delaysBulk) {
                     delaysBulk = false;
-                    lateRequests.add(() -> note("late", writes, shard.apply(writes)));
-                    throw ModelProcess.timeout();
+                    throw delay(writes, shard);
                 }
                 if (beforeBulk != null) {
                     beforeBulk.run();
@@ -239,6 +261,11 @@ final class ShardProtocolTest {
                         results.get(i)));
             }
             return results;
+        }
+
+        private ClusterException delay(List<Write> writes, Function<List<Write>, List<Result>> shard) {
+            lateRequests.add(() -> note("late", writes, shard.apply(writes)));
+            return ModelProcess.timeout();
         }
 
         void inPause(int number, Runnable event) {
@@ -347,8 +374,7 @@ final class ShardProtocolTest {
                     throws ClusterException {
                 int dice = random.nextInt(10);
                 if (dice == 0) {
-                    lateRequests.add(() -> note("late", writes, shard.apply(writes)));
-                    throw ModelProcess.timeout();
+                    throw delay(writes, shard);
                 }
                 if (dice == 1) {
                     int received = random.nextInt(writes.size() + 1);

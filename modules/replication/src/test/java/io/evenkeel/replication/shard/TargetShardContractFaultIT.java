@@ -58,8 +58,8 @@ final class TargetShardContractFaultIT extends ShopFixture {
                     .map(id -> new Hit(id.id(), null, 0, 0, 0, "{}".getBytes(UTF_8)))
                     .flatMap(hit -> Batch.lowering(hit, model.documents.get(hit.id())).stream())
                     .toList();
-            assertThat(describe(real.writeWithoutTombstones(lowering)))
-                    .isEqualTo(describe(model.writeWithoutTombstones(lowering)));
+            assertThat(describe(real.withoutTombstones(() -> real.write(lowering))))
+                    .isEqualTo(describe(model.withoutTombstones(() -> model.write(lowering))));
             assertThat(shop.get(PRIMARY, "/@/_settings").toString()).doesNotContain("gc_deletes");
 
             shop.call(PRIMARY, "POST", "/@/_close?wait_for_active_shards=1", "");
