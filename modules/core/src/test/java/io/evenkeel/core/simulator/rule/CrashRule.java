@@ -4,6 +4,7 @@ import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.decision.DecisionInput;
 import io.evenkeel.core.health.event.NodeState;
+import io.evenkeel.core.health.policy.HealthDefaults;
 import io.evenkeel.core.simulator.world.Cluster;
 import io.evenkeel.core.simulator.world.Node;
 import java.util.HashMap;
@@ -21,10 +22,13 @@ final class CrashRule extends Rule {
     /** Five crashes in this time reach the flap threshold. The sixth leaves time to notice the fifth. */
     private static final long LOOP_WITHIN = 10 * 60_000;
     private static final int LOOP_CRASHES = 6;
+    /** An alert may end this long after the last crash, because the probes can see a fast loop as a single outage. */
+    private static final long CALM_FOR = HealthDefaults.MINIMUM_HEALTHY.toMillis();
 
     private final RuleContext context;
     private final Visibility visibility;
     private final Map<String, Alert.Severity> firing = new HashMap<>();
+    private final Map<String, Long> resolvedAt = new HashMap<>();
     private final Map<ClusterId, Long> blindAt = new HashMap<>();
     /** By incarnation. The flap score of an instance begins when it is first UP, because it could be replaced. */
     private final Map<String, Long> firstUpAt = new HashMap<>();
@@ -41,7 +45,11 @@ final class CrashRule extends Rule {
     void on(PipelineEvent event, long now) {
         visibility.on(event);
         if (event instanceof PipelineEvent.Alerted(var alert)) {
-            var _ = alert.fires() ? firing.put(alert.subject(), alert.severity()) : firing.remove(alert.subject());
+            if (alert.fires()) {
+                firing.put(alert.subject(), alert.severity());
+            } else if (firing.remove(alert.subject()) != null) {
+                resolvedAt.put(alert.subject(), now);
+            }
         } else if (event instanceof PipelineEvent.NodeMoved(var transition) && transition.to() == NodeState.UP) {
             firstUpAt.putIfAbsent(transition.target().incarnation(), now);
         } else if (event instanceof PipelineEvent.AlertsUpdated(var input, _)
@@ -83,7 +91,9 @@ final class CrashRule extends Rule {
         long countedSince = Math.max(visibleSince, firstUpAt.getOrDefault(node.instance(), 0L));
         if (node.crashesSince(Math.max(now - LOOP_WITHIN, countedSince)) >= LOOP_CRASHES) {
             count("checks of a crash loop");
-            require(severity != null, node + " keeps crashing, and has no alert");
+            boolean hasOutlastedLoop =
+                    node.crashesSince(resolvedAt.getOrDefault(node.id().toString(), 0L) - CALM_FOR) == 0;
+            require(severity != null || hasOutlastedLoop, node + " keeps crashing, and has no alert");
         }
     }
 }
