@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The contents of a direct index in one cluster.
  *
  * @param due the documents that are older than {@code maxLag}, which the other cluster should therefore have. For a
- *     replicated index, these are all documents, unless the index was empty within that time
+ *     replicated index, these are all documents, unless the index may have been empty within that time
  * @param newestUncopied among the most recent due documents, the time of the newest one that the other cluster lacks;
  *     null if it has them all
  */

@@ -85,11 +85,9 @@ public final class Applications implements AutoCloseable {
                 Indices.TIME_FIELD, Optional.empty());
     }
 
-    /** Waits until the active cluster serves all and searches can fall back, which ends the warm-up. */
+    /** Waits until the active cluster serves all, which ends the warm-up. */
     void awaitServed() throws InterruptedException {
         awaitServed(all());
-        // Evenkeel removes the fallback alias if the first writes are slow to reach the standby.
-        stage.lab().awaitReadableStandby();
         warmedUpAt = Instant.now();
     }
 

@@ -60,8 +60,10 @@ public final class DataProbe {
 
     private final Service service;
     private final List<Cluster> clusters;
-    /** When each replicated index was last seen empty, keyed by {@code cluster/index}. */
-    private final Map<String, Instant> emptyAt = new HashMap<>();
+    /** The replicated indices that are empty, as {@code cluster/index}. */
+    private final Set<String> empty = new HashSet<>();
+    /** When each replicated index was first seen with documents after it was empty, by {@code cluster/index}. */
+    private final Map<String, Instant> filledAt = new HashMap<>();
 
     private final Map<ClusterId, IndexChecker> checkers = new HashMap<>();
     private final Map<ClusterId, PrimaryPreference> preferences = new HashMap<>();
@@ -279,15 +281,18 @@ public final class DataProbe {
 
     /**
      * Returns the documents of a replicated index that should have been copied by now. Such an index has no timestamps,
-     * so all documents count, unless the index was seen empty less than {@code maxLag} ago. In that case none count.
+     * so all documents count, unless the index was empty until less than {@code maxLag} ago. In that case none count.
+     * Its first write may have come just before the reading that found it, so the time starts with that reading.
      */
     private Documents findDue(ClusterId cluster, DirectIndex index, IndexReader.Hits hits, Instant now) {
         String key = cluster + "/" + index.name();
         if (hits.count() == 0 && !hits.partial()) {
-            emptyAt.put(key, now);
+            empty.add(key);
+        } else if (hits.count() > 0 && empty.remove(key)) {
+            filledAt.put(key, now);
         }
-        var empty = emptyAt.get(key);
-        return empty != null && now.isBefore(empty.plus(index.maxLag())) ? Documents.NONE : hits.documents();
+        var filled = filledAt.get(key);
+        return filled != null && now.isBefore(filled.plus(index.maxLag())) ? Documents.NONE : hits.documents();
     }
 
     private static Optional<Instant> findUncopied(Peer other, DirectIndex index, IndexReader.Hits due) {

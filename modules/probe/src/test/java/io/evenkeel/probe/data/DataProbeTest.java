@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.evenkeel.core.cluster.ClusterId;
 import io.evenkeel.core.cluster.ServiceId;
 import io.evenkeel.core.decision.policy.DecisionPolicy;
+import io.evenkeel.core.decision.policy.DirectIndex;
+import io.evenkeel.core.decision.policy.DirectIndices;
 import io.evenkeel.core.decision.policy.WriteQueue;
 import io.evenkeel.core.facts.IndexCheck;
 import io.evenkeel.probe.http.ClusterIdentity;
 import io.evenkeel.probe.http.Credentials;
 import io.evenkeel.probe.http.ProbeHttp;
 import io.evenkeel.probe.testing.FakeElasticsearch;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -64,6 +67,27 @@ class DataProbeTest {
         node.orders(404, "{\"error\":{\"type\":\"index_not_found_exception\"},\"status\":404}");
 
         assertThat(check().unsearchable()).isEqualTo("orders is missing");
+    }
+
+    @Test
+    void theFirstDocumentsOfAReplicatedIndexAreDueOneMaxLagAfterTheyWereSeen() {
+        var replicated = new DataProbe(
+                new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
+                        DirectIndices.of(DirectIndex.replicated("orders", Duration.ofSeconds(30)))),
+                List.of(new DataProbe.Cluster(PRIMARY, http, ClusterIdentity.NEW, () -> List.of(node.url()))));
+
+        assertThat(countDue(replicated, 0, 5)).as("documents of unknown age").isEqualTo(5);
+        assertThat(countDue(replicated, 7, 0)).isZero();
+        assertThat(countDue(replicated, 40, 5)).as("they may have been written a moment ago").isZero();
+        assertThat(countDue(replicated, 69, 9)).isZero();
+        assertThat(countDue(replicated, 70, 9)).isEqualTo(9);
+    }
+
+    private long countDue(DataProbe replicated, int second, int documents) {
+        node.orders(200, """
+                {"timed_out": false, "_shards": {"total": 1}, "hits": {"total": {"value": %d}}}"""
+                .formatted(documents));
+        return replicated.compare(Instant.ofEpochSecond(second)).sides().getFirst().index("orders").due().count();
     }
 
     private void block(String setting, String blocked, String other) {
