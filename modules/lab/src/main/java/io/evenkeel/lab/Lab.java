@@ -91,7 +91,7 @@ public final class Lab implements AutoCloseable {
     private Lab(LabOptions options) {
         this.options = options;
         directory = options.directory();
-        pace = LabPace.choose(HostLoad.measureFreeCores(), options.underLoad() || options.engine().isSecured());
+        pace = LabPace.choose(HostLoad.measureFreeCores(), options.isDemanding());
         if (!options.times().areReal()) {
             pace.explain().ifPresent(options.progress());
         }
@@ -313,7 +313,7 @@ public final class Lab implements AutoCloseable {
         });
     }
 
-    /** Returns indented lines to append to a failure: the current verdicts, the pipeline's lag and the load. */
+    /** Returns indented lines to append to a failure: see {@link PipelineStatus#diagnose}. */
     public String diagnose() {
         return status.diagnose();
     }

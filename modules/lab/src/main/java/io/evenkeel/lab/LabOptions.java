@@ -36,4 +36,9 @@ public record LabOptions(Path directory, List<String> evenkeel, boolean released
     boolean sharesJvm() {
         return size == LabSize.SINGLE && !secured && layout == LabLayout.ONE_REGION;
     }
+
+    /** Whether the lab may saturate two cores after its start, with drills, TLS or a JVM for each part. */
+    boolean isDemanding() {
+        return underLoad || engine.isSecured() || !sharesJvm();
+    }
 }

@@ -23,7 +23,7 @@ public record LabPace(double freeCores, int slowdown, Duration probeInterval, Du
     /**
      * Chooses the timers.
      *
-     * @param isDemanding whether the lab itself may saturate two cores after its start, as with drills or TLS
+     * @param isDemanding whether the lab itself may saturate two cores after its start
      */
     static LabPace choose(double freeCores, boolean isDemanding) {
         if (freeCores < TWO_CORES) {

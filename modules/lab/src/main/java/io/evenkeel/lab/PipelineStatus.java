@@ -42,8 +42,8 @@ record PipelineStatus(FleetView fleet, LabEvents events, LabPace pace) {
     }
 
     /**
-     * Returns indented lines to append to a failure: the last verdict in each incident that is open now, the lag of the
-     * pipeline, and the load of the host.
+     * Returns indented lines to append to a failure: the last verdict in each incident that is open now, the active
+     * cluster, the lag of the pipeline, and the load of the host.
      */
     String diagnose() {
         return "\n  " + String.join("\n  ", describe()) + "\n  " + pace.describeLoad();
@@ -62,6 +62,7 @@ record PipelineStatus(FleetView fleet, LabEvents events, LabPace pace) {
             if (lines.isEmpty()) {
                 lines.add("verdict: none, because no incident is open");
             }
+            decision.state().services().rows().values().forEach(known -> lines.add(known.status().describe()));
             lines.add("lag of the pipeline: " + describeLag(health, askedAt) + " in the HEALTH application, "
                     + describeLag(decision.asOf(), askedAt) + " in the DECISION application");
             return lines;
