@@ -3,6 +3,8 @@ package io.evenkeel.lab.scenario;
 import io.evenkeel.core.alert.Alert;
 import io.evenkeel.core.alert.AlertName;
 import io.evenkeel.core.alert.Labels;
+import io.evenkeel.core.health.event.ClusterState;
+import io.evenkeel.core.health.event.ClusterTransition;
 import io.evenkeel.lab.Lab;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.elasticsearch.ElasticsearchNode;
@@ -17,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 final class FenceScenarios {
 
     private static final Duration WITHIN = Duration.ofMinutes(3);
+    /** From the time when the agents reach the primary again. */
     private static final Duration FENCED_WITHIN = Duration.ofSeconds(10);
     /** Longer than a fence stands without an attempt that is known to concern its service. */
     private static final Duration OBSERVED_FOR = Duration.ofSeconds(330);
@@ -116,8 +119,15 @@ final class FenceScenarios {
         ClusterScenarios.awaitFailover(stage);
         int before = client.acknowledged();
         stage.act("the primary continues", () -> lab.primaryNodes().forEach(ElasticsearchNode::resume));
+        // On a small host, the nodes first need many seconds for the requests that have piled up.
+        stage.await("it responds again", () -> client.refused() > 0 || isPrimaryBack(), WITHIN);
         stage.await("it refuses the client's writes", () -> client.refused() > 0, FENCED_WITHIN);
         stage.reach("the fence is in place", client.acknowledged() - before + " writes were acknowledged before it");
+    }
+
+    private boolean isPrimaryBack() {
+        return !stage.noneSinceFault(ClusterTransition.class,
+                change -> change.cluster().equals(LabPlan.PRIMARY) && change.from() == ClusterState.FAILED);
     }
 
     private void requireNoLoss(ItemClient client) {
