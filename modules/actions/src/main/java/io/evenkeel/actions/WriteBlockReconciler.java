@@ -9,9 +9,7 @@ import io.evenkeel.core.decision.BlockDuty;
 import io.evenkeel.core.decision.event.ServiceStatus;
 import io.evenkeel.core.decision.gate.StopSignals;
 import io.evenkeel.core.decision.policy.DecisionPolicy.Service;
-import io.evenkeel.core.decision.policy.DirectIndex;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -91,7 +89,12 @@ public final class WriteBlockReconciler implements AutoCloseable {
         if (duty != BlockDuty.BLOCK || !isCurrent) {
             blocking = null;
         } else if (now() - blockAt >= 0) {
-            blockIfWritable(status);
+            var found = client.readBlocked(BlockDuty.indices(service, status));
+            blockIfWritable(status, found);
+            if (found instanceof CallResult.NoResponse) {
+                // An audit would time out too, and delay the fence of a cluster that returns.
+                return;
+            }
         }
         if (duty == BlockDuty.LEAVE) {
             unblocking = null;
@@ -115,16 +118,14 @@ public final class WriteBlockReconciler implements AutoCloseable {
         version = status.version();
     }
 
-    private void blockIfWritable(ServiceStatus status) {
-        var entries = BlockDuty.indices(service, status);
-        var found = client.readBlocked(entries);
+    private void blockIfWritable(ServiceStatus status, CallResult found) {
         // A cluster that is down has its own alert.
         if (found instanceof CallResult.Done || found instanceof CallResult.NoResponse) {
             blocking = null;
             backoff = PAUSE;
             return;
         }
-        String problem = found instanceof CallResult.NotDone ? block(status, entries) : found.detail();
+        String problem = found instanceof CallResult.NotDone ? block(status) : found.detail();
         blocking = problem == null ? null : failed(blocking, RunProblems.cannotBlock(service.id(), cluster, problem));
         blockAt = now() + backoff.toNanos();
         var doubled = backoff.multipliedBy(2);
@@ -132,7 +133,7 @@ public final class WriteBlockReconciler implements AutoCloseable {
     }
 
     /** Returns what has prevented the block. Null if it is set, or if it is not wanted after all. */
-    private @Nullable String block(ServiceStatus status, List<DirectIndex> entries) {
+    private @Nullable String block(ServiceStatus status) {
         if (isStopped(status) || !isStillDue(status)) {
             return null;
         }
@@ -153,7 +154,7 @@ public final class WriteBlockReconciler implements AutoCloseable {
         if (isStopped(status) || !isUnchanged(status)) {
             return null;
         }
-        return log(client.block(entries), true);
+        return log(client.block(BlockDuty.indices(service, status)), true);
     }
 
     private boolean isStopped(ServiceStatus status) {

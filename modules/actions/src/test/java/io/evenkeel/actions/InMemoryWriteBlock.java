@@ -15,6 +15,7 @@ final class InMemoryWriteBlock implements WriteBlockClient {
     CallResult failure;
     /** The result of all changes; null if they work. */
     CallResult refusal;
+    int reads;
 
     @Override
     public CallResult readBlocked(List<DirectIndex> entries) {
@@ -42,6 +43,7 @@ final class InMemoryWriteBlock implements WriteBlockClient {
     }
 
     private CallResult found(boolean isDone) {
+        reads++;
         if (failure != null) {
             return failure;
         }

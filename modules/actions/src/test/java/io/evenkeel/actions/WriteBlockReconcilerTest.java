@@ -126,6 +126,15 @@ class WriteBlockReconcilerTest {
     }
 
     @Test
+    void noOtherReadOfASilentClusterDelaysTheFence() {
+        cluster.failure = new CallResult.NoResponse("it hangs");
+
+        seconds(60);
+
+        assertThat(cluster.reads).isEqualTo(60);
+    }
+
+    @Test
     void itRenewsTheBlockOfAPlannedSwitch() {
         status = on(STANDBY, 1, BlockState.SWITCH);
         seconds(5);
