@@ -126,8 +126,8 @@ final class FenceScenarios {
     }
 
     private boolean isPrimaryBack() {
-        return !stage.noneSinceFault(ClusterTransition.class,
-                change -> change.cluster().equals(LabPlan.PRIMARY) && change.from() == ClusterState.FAILED);
+        return !stage.noneSinceFault(ClusterTransition.class, change -> change.cluster().equals(LabPlan.PRIMARY)
+                && change.from() == ClusterState.FAILED && change.to() != ClusterState.UNKNOWN);
     }
 
     private void requireNoLoss(ItemClient client) {
