@@ -28,15 +28,19 @@ class DataProbeTest {
 
     private final FakeElasticsearch node = new FakeElasticsearch();
     private final ProbeHttp http = new ProbeHttp(Credentials.NONE, 0);
-    private final DataProbe probe = new DataProbe(
-            new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"))
-                    .with(List.of(new WriteQueue("orders", DecisionPolicy.MAX_LAG))),
-            List.of(new DataProbe.Cluster(PRIMARY, http, ClusterIdentity.NEW, () -> List.of(node.url()))));
+    private final DataProbe probe =
+            probeOf(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"))
+                    .with(List.of(new WriteQueue("orders", DecisionPolicy.MAX_LAG))));
 
     @AfterEach
     void close() {
         http.close();
         node.close();
+    }
+
+    private DataProbe probeOf(DecisionPolicy.Service service) {
+        return new DataProbe(service,
+                List.of(new DataProbe.Cluster(PRIMARY, http, ClusterIdentity.NEW, () -> List.of(node.url()))));
     }
 
     private IndexCheck check() {
@@ -71,10 +75,8 @@ class DataProbeTest {
 
     @Test
     void theFirstDocumentsOfAReplicatedIndexAreDueOneMaxLagAfterTheyWereSeen() {
-        var replicated = new DataProbe(
-                new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
-                        DirectIndices.of(DirectIndex.replicated("orders", Duration.ofSeconds(30)))),
-                List.of(new DataProbe.Cluster(PRIMARY, http, ClusterIdentity.NEW, () -> List.of(node.url()))));
+        var replicated = probeOf(new DecisionPolicy.Service(new ServiceId("search"), PRIMARY, new ClusterId("standby"),
+                DirectIndices.of(DirectIndex.replicated("orders", Duration.ofSeconds(30)))));
 
         assertThat(countDue(replicated, 0, 5)).as("documents of unknown age").isEqualTo(5);
         assertThat(countDue(replicated, 7, 0)).isZero();
