@@ -94,6 +94,7 @@ final class WritesAppendFaultIT {
         Files.write(file, lines.subList(50_000, 100_000), StandardOpenOption.APPEND);
         eventually(() -> assertThat(index.status(STANDBY).applied()).isGreaterThanOrEqualTo(100_000));
         clusters.node(PRIMARY).start();
+        clusters.awaitGreen();
 
         index.awaitNoLag(PRIMARY, STANDBY);
         shipper.kill9();
