@@ -23,7 +23,7 @@ jobs:
   full:
     needs: parts
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 150
     strategy:
       fail-fast: false
       matrix:

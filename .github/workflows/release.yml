@@ -8,10 +8,27 @@ permissions:
   contents: read
 
 jobs:
+  # The whole check can take longer than the six hours that one job may run.
+  parts:
+    runs-on: ubuntu-24.04
+    outputs:
+      names: ${{ steps.list.outputs.names }}
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - id: list
+        run: echo "names=$(.ci/full --list | awk '$2 != "nightly" { print $1 }' | jq -Rnc '[inputs]')" >>"$GITHUB_OUTPUT"
+
   # These jobs use the runner's JDK 25, and no cache that another workflow could have written.
   check:
+    needs: parts
     runs-on: ubuntu-24.04
-    timeout-minutes: 360
+    timeout-minutes: 150
+    strategy:
+      fail-fast: false
+      matrix:
+        part: ${{ fromJSON(needs.parts.outputs.names) }}
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with:
@@ -19,12 +36,14 @@ jobs:
           # The part upgrade builds the commit of each release.
           fetch-depth: 0
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-      - run: .ci/release-check
+      - run: .ci/release-check "$PART"
+        env:
+          PART: ${{ matrix.part }}
       - name: Keep the results and the logs
         if: ${{ !cancelled() }}
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
         with:
-          name: release-check
+          name: release-check-${{ matrix.part }}
           include-hidden-files: true
           path: |
             .release-check
