@@ -8,6 +8,7 @@ import io.evenkeel.drills.load.ServiceAccess;
 import io.evenkeel.drills.load.WriteKind;
 import io.evenkeel.drills.report.ClientFigures;
 import io.evenkeel.drills.stage.StageRunner;
+import io.evenkeel.events.json.Json;
 import io.evenkeel.lab.LabAddresses;
 import io.evenkeel.lab.LabPlan;
 import io.evenkeel.testkit.elasticsearch.Indices;
@@ -85,10 +86,17 @@ public final class Applications implements AutoCloseable {
                 Indices.TIME_FIELD, Optional.empty());
     }
 
-    /** Waits until the active cluster serves all, which ends the warm-up. */
+    /** Waits until the active cluster serves all, and the standby has their first writes. That ends the warm-up. */
     void awaitServed() throws InterruptedException {
         awaitServed(all());
+        long written = countDocuments(stage.lab().primaryUrl());
+        quietly.await("the standby has the first " + written + " writes",
+                () -> countDocuments(stage.lab().standby().url()) >= written, within);
         warmedUpAt = Instant.now();
+    }
+
+    private long countDocuments(URI cluster) {
+        return Json.tree(Indices.call(cluster, "GET", "/" + index + "/_count", "")).required("count").asLong();
     }
 
     private void awaitServed(List<DrillClient> clients) throws InterruptedException {
